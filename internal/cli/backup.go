@@ -63,7 +63,7 @@ func (a *App) Backup(ctx context.Context, o keep.Order, newest int) error {
 		return err
 	}
 	var unlogged []string
-	result, seconds, err := during(a.UI, func(p *progress.Progress) (BackupResult, error) {
+	result, seconds, err := progress.During(a, func(p *progress.Progress) (BackupResult, error) {
 		m, source, err := a.backups(p).Save(ctx, copier, o)
 		if err != nil {
 			return BackupResult{}, err
@@ -120,7 +120,7 @@ func (a *App) confirmBackup(o keep.Order, newest int) ([]backup.Manifest, error)
 }
 
 // printBackup prints the result as the specification has it (NFR-MAINT-002).
-func (a *App) printBackup(out io.Writer, r BackupResult) {
+func (ui *UI) printBackup(out io.Writer, r BackupResult) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	say("Backup created: %s/", project.Relative(r.Folder))
 	contents := map[string]string{
@@ -132,10 +132,10 @@ func (a *App) printBackup(out io.Writer, r BackupResult) {
 		say("  - %s (%s", file.Name, cmp.Or(contents[file.Name], "PostgreSQL pg_dump)"))
 	}
 	if r.Verified {
-		say("%s Restored for a test: all rows and keys are there", a.Symbol("✓", "OK"))
+		say("%s Restored for a test: all rows and keys are there", ui.Symbol("✓", "OK"))
 	}
 	if len(r.Deleted) > 0 {
 		say("Deleted: %s", strings.Join(r.Deleted, ", "))
 	}
-	a.Note("It took %.1f s. The databases were frozen for %.1f s.", r.Seconds, r.Frozen)
+	ui.Note("It took %.1f s. The databases were frozen for %.1f s.", r.Seconds, r.Frozen)
 }

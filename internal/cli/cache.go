@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/dev/cache"
+	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/logs"
 )
 
@@ -37,8 +38,8 @@ type CacheUse struct {
 }
 
 // withCache runs do with a client that has the apps' rights.
-func (a *App) withCache(ctx context.Context, do func(*redis.Client) error) error {
-	client, err := cache.Connect(ctx, a.Workspace)
+func withCache(ctx context.Context, w *workspace.Workspace, do func(*redis.Client) error) error {
+	client, err := cache.Connect(ctx, w)
 	if err != nil {
 		return err
 	}
@@ -48,7 +49,7 @@ func (a *App) withCache(ctx context.Context, do func(*redis.Client) error) error
 
 // CacheLs lists the caches of the apps.
 func (a *App) CacheLs(ctx context.Context) error {
-	return a.withCache(ctx, func(client *redis.Client) error {
+	return withCache(ctx, a.Workspace, func(client *redis.Client) error {
 		list, err := cache.List(ctx, client)
 		if err != nil {
 			return err
@@ -78,7 +79,7 @@ func lives(c cache.Cache) string {
 
 // CacheGet shows an entry.
 func (a *App) CacheGet(ctx context.Context, key string) error {
-	return a.withCache(ctx, func(client *redis.Client) error {
+	return withCache(ctx, a.Workspace, func(client *redis.Client) error {
 		entry, err := cache.Get(ctx, client, key)
 		if err != nil {
 			return err
@@ -108,7 +109,7 @@ func (a *App) CacheEvict(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	return a.withCache(ctx, func(client *redis.Client) error {
+	return withCache(ctx, a.Workspace, func(client *redis.Client) error {
 		deleted, err := int64(0), error(nil)
 		if name == "" {
 			deleted, err = cache.Flush(ctx, client)
@@ -127,16 +128,16 @@ func (a *App) CacheEvict(ctx context.Context, name string) error {
 // CacheWatch prints hits and misses of each cache, until it is interrupted.
 func (a *App) CacheWatch(ctx context.Context) error { return cache.Watch(ctx, a.Workspace, a.printUse) }
 
-func (a *App) printUse(uses map[string]cache.Use) {
+func (ui *UI) printUse(uses map[string]cache.Use) {
 	now := time.Now()
 	for _, name := range slices.Sorted(maps.Keys(uses)) {
 		u := uses[name]
 		u.Hits = max(u.Hits, 0)
-		if a.Format != Text {
-			_ = json.NewEncoder(a.Out).Encode(CacheUse{now, name, u})
+		if ui.Format != Text {
+			_ = json.NewEncoder(ui.Out).Encode(CacheUse{now, name, u})
 			continue
 		}
-		_, _ = fmt.Fprintf(a.Out, "%s  %-40s %d hits, %d misses, %d writes, %d evicted\n",
+		_, _ = fmt.Fprintf(ui.Out, "%s  %-40s %d hits, %d misses, %d writes, %d evicted\n",
 			now.Format(time.TimeOnly), logs.Plain(name), u.Hits, u.Misses, u.Writes, u.Evicted)
 	}
 }

@@ -85,7 +85,7 @@ func certificates(env *v1alpha1.PawsEnvironment) CertsResult {
 	return r
 }
 
-func (a *App) printCertificates(out io.Writer, r CertsResult) {
+func (ui *UI) printCertificates(out io.Writer, r CertsResult) {
 	table := [][]string{{"NAME", "FOR", "EXPIRES", "RENEWED", "ISSUER"}}
 	for _, c := range r.Certificates {
 		renewed := "by its owner"
@@ -102,7 +102,7 @@ func (a *App) printCertificates(out io.Writer, r CertsResult) {
 	if !r.Valid {
 		verdict = v1alpha1.Unhealthy
 	}
-	_, _ = fmt.Fprintf(out, "%s %s\n", a.mark(verdict), r.Message)
+	_, _ = fmt.Fprintf(out, "%s %s\n", ui.mark(verdict), r.Message)
 }
 
 // RenewCertificates renews the named certificates, or all except the CA's. Members load them
@@ -115,7 +115,7 @@ func (a *App) RenewCertificates(ctx context.Context, names []string) error {
 	if names, err = renew.Names(env, names); err != nil {
 		return err
 	}
-	env, _, err = during(a.UI, func(p *progress.Progress) (*v1alpha1.PawsEnvironment, error) {
+	env, _, err = progress.During(a, func(p *progress.Progress) (*v1alpha1.PawsEnvironment, error) {
 		p.Show(20, "Waiting for the new certificates")
 		return renew.Certificates(ctx, client, env, names)
 	})
@@ -142,7 +142,7 @@ func (a *App) RotateCA(ctx context.Context, wait bool) error {
 	if !a.Confirm("This replaces the CA and restarts etcd and PostgreSQL twice, one member at a time. Continue?") {
 		return problem.New(problem.Interrupted, "nothing was done")
 	}
-	env, _, err = during(a.UI, func(p *progress.Progress) (*v1alpha1.PawsEnvironment, error) {
+	env, _, err = progress.During(a, func(p *progress.Progress) (*v1alpha1.PawsEnvironment, error) {
 		return renew.RotateCA(ctx, client, env, wait, p)
 	})
 	if err != nil {

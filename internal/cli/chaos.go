@@ -37,7 +37,7 @@ func (a *App) Fault(ctx context.Context, o declare.Options) error {
 	if !a.Confirm("This will " + declare.Describe(declared, meaning) + ": " + fault.Effect(o.Kind) + ". Continue?") {
 		return problem.New(problem.Interrupted, "nothing was done")
 	}
-	status, _, err := during(a.UI, func(p *progress.Progress) (v1alpha1.FaultStatus, error) {
+	status, _, err := progress.During(a, func(p *progress.Progress) (v1alpha1.FaultStatus, error) {
 		p.Show(20, "Waiting for the fault")
 		return declare.Inject(ctx, client, env, declared)
 	})
@@ -102,7 +102,7 @@ func (a *App) Restore(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	_, _, err = during(a.UI, func(p *progress.Progress) (any, error) {
+	_, _, err = progress.During(a, func(p *progress.Progress) (any, error) {
 		p.Show(50, "Waiting until the faults are undone")
 		return nil, declare.AwaitUndone(ctx, client, env, removed)
 	})
@@ -113,7 +113,7 @@ func (a *App) Restore(ctx context.Context, names []string) error {
 		a.Note("There are no faults to undo.")
 		return nil
 	}
-	a.Note("%s Undone: %s. See pawskind health --wait.", a.Symbol("✓", "OK"), strings.Join(removed, ", "))
+	a.Done("Undone: %s. See pawskind health --wait.", strings.Join(removed, ", "))
 	return nil
 }
 

@@ -30,7 +30,7 @@ func (a *App) Cleanup(ctx context.Context, list bool) error {
 		return err
 	}
 	defer unlock()
-	items, _, err := during(a.UI, func(p *progress.Progress) ([]cleanup.Item, error) {
+	items, _, err := progress.During(a, func(p *progress.Progress) ([]cleanup.Item, error) {
 		p.Show(10, "Looking for what takes room")
 		return cleanup.Find(ctx, a.Workspace)
 	})
@@ -54,7 +54,7 @@ func (a *App) Cleanup(ctx context.Context, list bool) error {
 	if err := a.ConfirmLoss(fmt.Sprintf(question, usage.Bytes(size))); err != nil {
 		return err
 	}
-	if _, _, err := during(a.UI, func(p *progress.Progress) (any, error) {
+	if _, _, err := progress.During(a, func(p *progress.Progress) (any, error) {
 		p.Show(50, "Deleting")
 		return nil, cleanup.Remove(ctx, removable)
 	}); err != nil {
@@ -69,7 +69,7 @@ func (a *App) Cleanup(ctx context.Context, list bool) error {
 	})
 }
 
-func (a *App) printCleanup(out io.Writer, r CleanupResult) {
+func (ui *UI) printCleanup(out io.Writer, r CleanupResult) {
 	table := [][]string{{"", "", "Size", "To delete it"}}
 	for _, item := range r.Items {
 		size, command := "", item.Command
@@ -77,7 +77,7 @@ func (a *App) printCleanup(out io.Writer, r CleanupResult) {
 			size = usage.Bytes(item.Bytes)
 		}
 		if item.Removable {
-			command = a.Symbol("✓", "*") + " now"
+			command = ui.Symbol("✓", "*") + " now"
 		}
 		table = append(table, []string{item.Owner, item.What, size, command})
 	}

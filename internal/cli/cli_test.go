@@ -50,13 +50,13 @@ func TestReset_RequiresPhrase(t *testing.T) {
 	for typed, want := range map[string]bool{"yes-delete-all-data\n": true, "yes\n": false, "": false} {
 		var out bytes.Buffer
 		a := appIn(t, &UI{In: strings.NewReader(typed), Err: &out, Asks: true})
-		err := a.confirmReset("")
+		err := a.confirmReset("", "data")
 		require.Equal(t, want, err == nil, typed)
 		require.Contains(t, out.String(), "This will DELETE all data volumes (PostgreSQL, etcd, Redis)")
 	}
 	a := appIn(t, &UI{Yes: true})
-	require.Equal(t, problem.ExitValidation, problem.Exit(a.confirmReset("")), "--yes never deletes data")
-	require.NoError(t, a.confirmReset(Phrase))
+	require.Equal(t, problem.ExitValidation, problem.Exit(a.confirmReset("", "data")), "--yes never deletes data")
+	require.NoError(t, a.confirmReset(Phrase, "data"))
 }
 
 func TestConfirm(t *testing.T) {

@@ -43,6 +43,6 @@ func (a *App) Dashboard(ctx context.Context, o dashboard.Options, port int, brow
 	return server.Serve(ctx)
 }
 
-func (a *App) showLink(link string) error {
-	return a.Show(DashboardResult{link}, func(out io.Writer) { _, _ = fmt.Fprintln(out, link) })
+func (ui *UI) showLink(link string) error {
+	return ui.Show(DashboardResult{link}, func(out io.Writer) { _, _ = fmt.Fprintln(out, link) })
 }

@@ -13,8 +13,8 @@ func (a *App) Seed(ctx context.Context, files []string) error {
 	return migrations.Seed(ctx, a.Workspace, files, a.noteLoaded)
 }
 
-func (a *App) noteLoaded(file, database string) {
-	a.Note("%s Loaded %s into %s.", a.Symbol("✓", "OK"), file, database)
+func (ui *UI) noteLoaded(file, database string) {
+	ui.Done("Loaded %s into %s.", file, database)
 }
 
 // DatabaseReset replaces the project's database by a new one: with its init scripts, migrations and test data.

@@ -12,7 +12,7 @@ import (
 
 // Dev runs apps on this machine in the place of their pods, and keeps them up to date with their sources.
 func (a *App) Dev(ctx context.Context, o session.Options) error {
-	s, _, err := during(a.UI, func(p *progress.Progress) (*session.Session, error) {
+	s, _, err := progress.During(a, func(p *progress.Progress) (*session.Session, error) {
 		return session.New(ctx, a.Workspace, o, p)
 	})
 	if err != nil {
@@ -22,20 +22,20 @@ func (a *App) Dev(ctx context.Context, o session.Options) error {
 }
 
 // printEvent prints an event of dev as a line.
-func (a *App) printEvent(e session.Event) {
-	if a.Format == JSON {
-		_ = json.NewEncoder(a.Out).Encode(e)
+func (ui *UI) printEvent(e session.Event) {
+	if ui.Format == JSON {
+		_ = json.NewEncoder(ui.Out).Encode(e)
 		return
 	}
 	text := e.Text
 	switch e.Event {
 	case session.Failed:
-		text = a.paint(red, a.Symbol("✗", "ERROR")) + " " + text
+		text = ui.paint(red, ui.Symbol("✗", "ERROR")) + " " + text
 	case session.Saved:
-		text = fmt.Sprintf("%s %s served after %.1f s (%s)", a.paint(green, a.Symbol("✓", "OK")), shortList(e.Files, 3),
+		text = fmt.Sprintf("%s %s served after %.1f s (%s)", ui.paint(green, ui.Symbol("✓", "OK")), shortList(e.Files, 3),
 			e.Seconds, e.Text)
 	}
-	_, _ = fmt.Fprintf(a.Out, "%s %s\n", a.paint(palette[len(e.App)%len(palette)], e.App+" │"), text)
+	_, _ = fmt.Fprintf(ui.Out, "%s %s\n", ui.paint(palette[len(e.App)%len(palette)], e.App+" │"), text)
 }
 
 // shortList names only the first ones of many.

@@ -65,7 +65,7 @@ func (a *App) followTarget(ctx context.Context, c *comparison.Comparison) error 
 		if err := a.Config.Rewrite(after); err != nil {
 			return err
 		}
-		a.Note("%s Wrote spec.parity to %s", a.Symbol("✓", "OK"), project.File)
+		a.Done("Wrote spec.parity to %s", project.File)
 	}
 	return a.applyProject(ctx)
 }

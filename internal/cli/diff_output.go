@@ -23,27 +23,27 @@ const (
 	GitHub = "github"
 )
 
-func (a *App) showDiff(r DiffResult, all bool) error {
-	switch a.Format {
+func (ui *UI) showDiff(r DiffResult, all bool) error {
+	switch ui.Format {
 	case SARIF:
-		return writeSARIF(a.Out, r)
+		return writeSARIF(ui.Out, r)
 	case JUnit:
-		return writeJUnit(a.Out, r)
+		return writeJUnit(ui.Out, r)
 	case GitHub:
-		writeGitHub(a.Out, r)
+		writeGitHub(ui.Out, r)
 		return nil
 	}
 	short := r
 	if !all {
 		short.Equal, short.Unclassified = nil, nil
 	}
-	return a.Show(short, func(out io.Writer) { a.printDiff(out, r, all) })
+	return ui.Show(short, func(out io.Writer) { ui.printDiff(out, r, all) })
 }
 
-func (a *App) printDiff(out io.Writer, r DiffResult, all bool) {
+func (ui *UI) printDiff(out io.Writer, r DiffResult, all bool) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	if len(r.Unread) > 0 {
-		say("%s of %s. What it sets is unknown:", a.paint(yellow, "NOT READ"), r.Target)
+		say("%s of %s. What it sets is unknown:", ui.paint(yellow, "NOT READ"), r.Target)
 		printUnread(say, r.Unread)
 		say("")
 	}
@@ -60,10 +60,10 @@ func (a *App) printDiff(out io.Writer, r DiffResult, all bool) {
 			continue
 		}
 		say("")
-		a.printFinding(say, r.Target, f)
+		ui.printFinding(say, r.Target, f)
 	}
 	if all {
-		a.printEqual(out, say, r)
+		ui.printEqual(out, say, r)
 	}
 	say("")
 	if accepted > 0 {
@@ -75,7 +75,7 @@ func (a *App) printDiff(out io.Writer, r DiffResult, all bool) {
 	for _, note := range r.Notes {
 		say("%s", note)
 	}
-	say("%s Parity %s", a.verdict(r.Score), r.Score)
+	say("%s Parity %s", ui.verdict(r.Score), r.Score)
 }
 
 // printUnread shows what was not read. Places with the same reason share a line.
@@ -98,14 +98,14 @@ func printUnread(say func(string, ...any), list []parity.Unread) {
 }
 
 // verdict returns the mark of a score: a tick only if it is high enough whatever the unknown facts are.
-func (a *App) verdict(s parity.Score) string {
+func (ui *UI) verdict(s parity.Score) string {
 	switch {
 	case s.Passes():
-		return a.paint(green, a.Symbol("✓", "OK"))
+		return ui.paint(green, ui.Symbol("✓", "OK"))
 	case s.Fails():
-		return a.paint(red, a.Symbol("✗", "FAIL"))
+		return ui.paint(red, ui.Symbol("✗", "FAIL"))
 	}
-	return a.paint(yellow, a.Symbol("?", "UNKNOWN"))
+	return ui.paint(yellow, ui.Symbol("?", "UNKNOWN"))
 }
 
 // byComponent shortens a list of facts: components with many of them are named with their number.
@@ -127,12 +127,12 @@ func byComponent(facts []string) string {
 	return strings.Join(parts, ", ")
 }
 
-func (a *App) printFinding(say func(string, ...any), target string, f parity.Finding) {
+func (ui *UI) printFinding(say func(string, ...any), target string, f parity.Finding) {
 	colour := map[parity.Severity]string{parity.Critical: red, parity.Warning: yellow, parity.Info: faint}[f.Severity]
-	say("%s %s", a.paint(colour, strings.ToUpper(string(f.Severity))), f.Fact)
+	say("%s %s", ui.paint(colour, strings.ToUpper(string(f.Severity))), f.Fact)
 	width := max(len("here"), len(target))
-	say("  %-*s  %s  %s", width, "here", value(f.Here), a.paint(faint, place(f.Here)))
-	say("  %-*s  %s  %s", width, target, value(f.Target), a.paint(faint, place(f.Target)))
+	say("  %-*s  %s  %s", width, "here", value(f.Here), ui.paint(faint, place(f.Here)))
+	say("  %-*s  %s  %s", width, target, value(f.Target), ui.paint(faint, place(f.Target)))
 	if f.Accepted != "" {
 		say("  Accepted: %s", f.Accepted)
 		return
@@ -157,11 +157,11 @@ func place(s parity.Side) string {
 	return "(" + s.Source + ")"
 }
 
-func (a *App) printEqual(out io.Writer, say func(string, ...any), r DiffResult) {
+func (ui *UI) printEqual(out io.Writer, say func(string, ...any), r DiffResult) {
 	say("\nEqual: %d facts", len(r.Equal))
 	table := make([][]string, len(r.Equal))
 	for i, f := range r.Equal {
-		table[i] = []string{a.Symbol("✓", "OK"), f.Fact, value(f.Here), value(f.Target)}
+		table[i] = []string{ui.Symbol("✓", "OK"), f.Fact, value(f.Here), value(f.Target)}
 	}
 	rows(out, "  ", table)
 	if len(r.Unclassified) > 0 {

@@ -34,8 +34,8 @@ func exampleDiff() DiffResult {
 func shown(t *testing.T, format string) string {
 	t.Helper()
 	var out bytes.Buffer
-	a := &App{UI: &UI{Out: &out, Format: format}}
-	require.NoError(t, a.showDiff(exampleDiff(), false))
+	ui := &UI{Out: &out, Format: format}
+	require.NoError(t, ui.showDiff(exampleDiff(), false))
 	return out.String()
 }
 
@@ -110,8 +110,8 @@ func TestDiff_LeadsWithWhatWasNotRead(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out bytes.Buffer
-			a := &App{UI: &UI{Out: &out}}
-			require.NoError(t, a.showDiff(DiffResult{Report: c.report}, false))
+			ui := &UI{Out: &out}
+			require.NoError(t, ui.showDiff(DiffResult{Report: c.report}, false))
 			lines := strings.Split(strings.TrimSpace(out.String()), "\n")
 			require.True(t, strings.HasPrefix(lines[0], c.first), out.String())
 			require.Contains(t, lines[1], c.second)

@@ -36,18 +36,18 @@ func (a *App) Doctor(ctx context.Context, names []string) error {
 	return nil
 }
 
-func (a *App) printDiagnoses(out io.Writer, list []doctor.Diagnosis, now time.Time) {
+func (ui *UI) printDiagnoses(out io.Writer, list []doctor.Diagnosis, now time.Time) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	if len(list) == 0 {
 		say("The environment has no apps. To add those of this folder: pawskind init")
 	}
 	for _, d := range list {
-		mark := a.Symbol("✓", "OK")
+		mark := ui.Symbol("✓", "OK")
 		switch {
 		case !d.Ready:
-			mark = a.Symbol("✗", "FAILED")
+			mark = ui.Symbol("✗", "FAILED")
 		case d.Warnings:
-			mark = a.Symbol("⚠", "WARNING")
+			mark = ui.Symbol("⚠", "WARNING")
 		}
 		say("%s %s %s%s", mark, d.Name, d.State, reservation(d))
 		for _, f := range d.Findings {

@@ -56,12 +56,12 @@ func (a *App) DoctorFailover(ctx context.Context) error {
 	return nil
 }
 
-func (a *App) printFailover(out io.Writer, list []visit.Verdict) {
+func (ui *UI) printFailover(out io.Writer, list []visit.Verdict) {
 	table := [][]string{{"APP", "REQUESTS", "FAILED", "LONGEST GAP", "RECOVERED"}}
 	for _, v := range list {
-		recovered := a.Symbol("✓", "yes")
+		recovered := ui.Symbol("✓", "yes")
 		if !v.Recovered {
-			recovered = a.Symbol("✗", "no")
+			recovered = ui.Symbol("✗", "no")
 		}
 		table = append(table,
 			[]string{v.Name, fmt.Sprint(v.Requests), fmt.Sprint(v.Failed), fmt.Sprintf("%.1f s", v.Gap), recovered})

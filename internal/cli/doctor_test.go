@@ -52,7 +52,7 @@ func TestPrintDiagnoses(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var out bytes.Buffer
-			(&App{UI: &UI{Symbols: true}}).printDiagnoses(&out, []doctor.Diagnosis{c.diagnosis}, now)
+			(&UI{Symbols: true}).printDiagnoses(&out, []doctor.Diagnosis{c.diagnosis}, now)
 			require.Equal(t, c.want, out.String())
 		})
 	}

@@ -75,7 +75,7 @@ func (a *App) Drill(ctx context.Context, o DrillOptions) error {
 	if err != nil {
 		return err
 	}
-	result, _, failed := during(a.UI, func(p *progress.Progress) (drill.Result, error) {
+	result, _, failed := progress.During(a, func(p *progress.Progress) (drill.Result, error) {
 		project := runner.Project{
 			Workspace: a.Workspace, Progress: p, Client: client, Env: env, Image: image, Writers: o.Writers,
 		}
@@ -108,11 +108,11 @@ func oneRun(run drill.JudgedRun) string {
 	return line
 }
 
-func (a *App) printDrill(out io.Writer, r drill.Result, files []string) {
+func (ui *UI) printDrill(out io.Writer, r drill.Result, files []string) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
-	mark := a.Symbol("✓", "OK")
+	mark := ui.Symbol("✓", "OK")
 	if r.Problem() != nil {
-		mark = a.Symbol("✗", "FAILED")
+		mark = ui.Symbol("✗", "FAILED")
 	}
 	say("%s %s: %s, %d runs", mark, r.Title, r.Verdict, len(r.Runs))
 	say("")
@@ -151,7 +151,7 @@ func (a *App) printDrill(out io.Writer, r drill.Result, files []string) {
 		}
 	}
 	say("")
-	say("  %s", a.readinessLine(r))
+	say("  %s", readinessLine(r))
 	for _, run := range r.Runs {
 		if run.Standstill >= drill.NotableStandstill {
 			say("  In run %d the clients did not run for %s: the machine was busy or asleep.", run.Number,
@@ -169,7 +169,7 @@ func (a *App) printDrill(out io.Writer, r drill.Result, files []string) {
 }
 
 // readinessLine reports whether the condition Ready was correct, and the errors of the application.
-func (a *App) readinessLine(r drill.Result) string {
+func readinessLine(r drill.Result) string {
 	var worst drill.Truth
 	for _, run := range r.Runs {
 		t := run.Judgement.Truth

@@ -27,7 +27,7 @@ type HealthOptions struct {
 
 // Health probes every member and returns an error if one is not healthy.
 func (a *App) Health(ctx context.Context, o HealthOptions) error {
-	result, _, err := during(a.UI, func(p *progress.Progress) (status.Health, error) {
+	result, _, err := progress.During(a, func(p *progress.Progress) (status.Health, error) {
 		return status.HealthCheck{Workspace: a.Workspace, Progress: p, Wait: o.Wait, Verbose: a.Verbose}.Run(ctx)
 	})
 	if err != nil {
@@ -48,11 +48,11 @@ func (a *App) Health(ctx context.Context, o HealthOptions) error {
 
 // printHealth prints the report of addendum §5. It lists unhealthy members, and with --verbose all
 // members.
-func (a *App) printHealth(out io.Writer, result status.Health) {
+func (ui *UI) printHealth(out io.Writer, result status.Health) {
 	report := &result.Report
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	say("Health Check Report (%s)", report.Time.Local().Format(time.DateTime))
-	say("%s", a.rule())
+	say("%s", ui.rule())
 	width, passing := 0, 0
 	for _, c := range report.Components {
 		width = max(width, len([]rune(c.Title)))
@@ -61,29 +61,29 @@ func (a *App) printHealth(out io.Writer, result status.Health) {
 		}
 	}
 	for _, c := range report.Components {
-		say("%s %-*s  %s", a.mark(c.Health), width, c.Title, c.Summary)
-		a.printMembers(out, c.Members)
+		say("%s %-*s  %s", ui.mark(c.Health), width, c.Title, c.Summary)
+		ui.printMembers(out, c.Members)
 	}
-	if !report.Synchronous.Active || a.Verbose {
+	if !report.Synchronous.Active || ui.Verbose {
 		say("\nSynchronous replication: %s", report.Synchronous.Message)
 	}
-	if report.Failover.Message != "" && (!report.Failover.Ready || a.Verbose) {
+	if report.Failover.Message != "" && (!report.Failover.Ready || ui.Verbose) {
 		say("\nFailover: %s", report.Failover.Message)
 	}
 	if report.Gap != nil {
 		say("\n%s", report.Gap)
 	}
-	if report.Isolation.Enforced == metav1.ConditionFalse || a.Verbose {
+	if report.Isolation.Enforced == metav1.ConditionFalse || ui.Verbose {
 		say("\nNetwork policies: %s", report.Isolation.Message)
 	}
-	a.printLogErrors(out, result.LogErrors)
+	ui.printLogErrors(out, result.LogErrors)
 	say("\nOverall: %s (%d/%d components passing)", strings.ToUpper(string(report.Overall)), passing,
 		len(report.Components))
 	say("Members: %d/%d components healthy", result.HealthyMembers, result.Members)
 	say("Runtime: %.1fs", result.Took.Seconds())
 }
 
-func (a *App) printLogErrors(out io.Writer, findings []logs.Finding) {
+func (ui *UI) printLogErrors(out io.Writer, findings []logs.Finding) {
 	if len(findings) == 0 {
 		return
 	}
@@ -95,10 +95,10 @@ func (a *App) printLogErrors(out io.Writer, findings []logs.Finding) {
 	rows(out, "    ", table)
 }
 
-func (a *App) printMembers(out io.Writer, members []health.Member) {
+func (ui *UI) printMembers(out io.Writer, members []health.Member) {
 	var table [][]string
 	for _, m := range members {
-		if m.Health == v1alpha1.Healthy && !a.Verbose {
+		if m.Health == v1alpha1.Healthy && !ui.Verbose {
 			continue
 		}
 		verdict := strings.ToUpper(string(m.Health))
@@ -109,29 +109,29 @@ func (a *App) printMembers(out io.Writer, members []health.Member) {
 		if m.LagSeconds != nil {
 			lag = fmt.Sprintf("lag %.1fs", *m.LagSeconds)
 		}
-		if a.Verbose {
-			table = append(table, []string{m.Name + ":", m.Role, lag, a.mark(m.Health) + " " + verdict})
+		if ui.Verbose {
+			table = append(table, []string{m.Name + ":", m.Role, lag, ui.mark(m.Health) + " " + verdict})
 		} else {
-			table = append(table, []string{m.Name + ":", a.mark(m.Health) + " " + verdict})
+			table = append(table, []string{m.Name + ":", ui.mark(m.Health) + " " + verdict})
 		}
 	}
 	rows(out, "    ", table)
 }
 
 // printLastKnown prints the conditions and the pods of an environment whose operator does not respond.
-func (a *App) printLastKnown(known *status.LastKnown) {
+func (ui *UI) printLastKnown(known *status.LastKnown) {
 	if known == nil {
 		return
 	}
-	a.Note("Conditions of the environment, and its pods:")
+	ui.Note("Conditions of the environment, and its pods:")
 	var table [][]string
 	for _, c := range known.Conditions {
 		table = append(table, []string{c.Type, string(c.Status), c.Reason, c.Message})
 	}
-	rows(a.Err, "  ", table)
+	rows(ui.Err, "  ", table)
 	table = nil
 	for _, p := range known.Pods {
 		table = append(table, []string{p.Name, p.State})
 	}
-	rows(a.Err, "  ", table)
+	rows(ui.Err, "  ", table)
 }

@@ -26,7 +26,7 @@ func ImageNames() []string {
 
 // withImages shows the progress of a function that works with the project's images.
 func withImages[T any](a *App, do func(appimages.All) (T, error)) (T, error) {
-	result, _, err := during(a.UI, func(p *progress.Progress) (T, error) {
+	result, _, err := progress.During(a, func(p *progress.Progress) (T, error) {
 		return do(appimages.All{Workspace: a.Workspace, Progress: p})
 	})
 	return result, err
@@ -95,12 +95,12 @@ func (a *App) Rebuild(ctx context.Context, name string) error {
 	if err := a.CheckRoom(ctx); err != nil {
 		return err
 	}
-	_, seconds, err := during(a.UI, func(p *progress.Progress) (any, error) {
+	_, seconds, err := progress.During(a, func(p *progress.Progress) (any, error) {
 		return nil, appimages.All{Workspace: a.Workspace, Progress: p}.Rebuild(ctx, client, env, name)
 	})
 	if err != nil {
 		return err
 	}
-	a.Note("%s %s runs the new image after %.1f s.", a.Symbol("✓", "OK"), name, seconds)
+	a.Done("%s runs the new image after %.1f s.", name, seconds)
 	return nil
 }

@@ -34,7 +34,7 @@ func (a *App) ImagesPull(ctx context.Context) error {
 	return nil
 }
 
-func (a *App) printPulled(out io.Writer, list []appimages.Pulled) {
+func (ui *UI) printPulled(out io.Writer, list []appimages.Pulled) {
 	changed := false
 	table := [][]string{}
 	for _, image := range list {
@@ -52,6 +52,6 @@ func (a *App) printPulled(out io.Writer, list []appimages.Pulled) {
 	case len(list) == 0:
 		_, _ = fmt.Fprintln(out, "The project's files name no finished images.")
 	case changed:
-		a.Note("To run the new versions: pawskind up")
+		ui.Note("To run the new versions: pawskind up")
 	}
 }

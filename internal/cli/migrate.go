@@ -56,14 +56,14 @@ func (a *App) MigrateRedo(ctx context.Context, app, file string) error {
 	return a.showMigrated(result)
 }
 
-func (a *App) printApplied(one migrations.Applied) {
-	if a.Format == Text {
-		_, _ = fmt.Fprintf(a.Out, "%s %s  %.2f s\n", a.paint(green, a.Symbol("✓", "OK")), one.Script, one.Seconds)
+func (ui *UI) printApplied(one migrations.Applied) {
+	if ui.Format == Text {
+		_, _ = fmt.Fprintf(ui.Out, "%s %s  %.2f s\n", ui.paint(green, ui.Symbol("✓", "OK")), one.Script, one.Seconds)
 	}
 }
 
-func (a *App) showMigrated(r migrations.Result) error {
-	return a.Show(r, func(out io.Writer) { _, _ = fmt.Fprintln(out, migrateSummary(r)) })
+func (ui *UI) showMigrated(r migrations.Result) error {
+	return ui.Show(r, func(out io.Writer) { _, _ = fmt.Fprintln(out, migrateSummary(r)) })
 }
 
 func migrateSummary(r migrations.Result) string {
@@ -81,14 +81,14 @@ func migrateSummary(r migrations.Result) string {
 	return "On the replicas: " + cmp.Or(strings.Join(parts, ", "), "there are none")
 }
 
-func (a *App) printTrials(out io.Writer, trials []migrate.Trial) {
+func (ui *UI) printTrials(out io.Writer, trials []migrate.Trial) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	for _, t := range trials {
 		if t.Skipped != "" {
 			say("%s was not tried: %s", t.Script, t.Skipped)
 			continue
 		}
-		say("%s %s  %.2f s", a.Symbol("✓", "OK"), t.Script, t.Seconds)
+		say("%s %s  %.2f s", ui.Symbol("✓", "OK"), t.Script, t.Seconds)
 		for _, part := range []struct {
 			name  string
 			names []string
@@ -142,7 +142,7 @@ func (a *App) MigrateRepair(ctx context.Context, app, file string) error {
 	case err != nil:
 		return err
 	case repaired:
-		a.Note("%s The history agrees with %s. The tables were not changed.", a.Symbol("✓", "OK"), entry.Script)
+		a.Done("The history agrees with %s. The tables were not changed.", entry.Script)
 	default:
 		a.Note("%s is %s: there is nothing to repair.", entry.Script, entry.State)
 	}

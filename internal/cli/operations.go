@@ -36,7 +36,7 @@ func (a *App) Operate(ctx context.Context, o patroni.Operation, member, force st
 	if err != nil {
 		return err
 	}
-	result, seconds, err := during(a.UI, func(p *progress.Progress) (r OperationResult, err error) {
+	result, seconds, err := progress.During(a, func(p *progress.Progress) (r OperationResult, err error) {
 		r = OperationResult{Operation: string(o), Member: member}
 		p.Show(20, "Waiting for the %s", o)
 		r.Before, r.Leader, err = client.Operate(ctx, env, install.Operation{Kind: o, Member: member, Force: force})

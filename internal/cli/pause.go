@@ -20,7 +20,7 @@ func (a *App) Pause(ctx context.Context) error {
 	if err := pause.Pause(ctx, a.Workspace); err != nil {
 		return err
 	}
-	a.Note("%s Paused. It keeps its memory, but uses no processor. To continue: pawskind resume", a.Symbol("✓", "OK"))
+	a.Done("Paused. It keeps its memory, but uses no processor. To continue: pawskind resume")
 	return nil
 }
 
@@ -31,7 +31,7 @@ func (a *App) Resume(ctx context.Context) error {
 		return err
 	}
 	defer unlock()
-	resumed, _, err := during(a.UI, func(p *progress.Progress) (pause.Resumed, error) {
+	resumed, _, err := progress.During(a, func(p *progress.Progress) (pause.Resumed, error) {
 		return pause.Resume(ctx, a.Workspace, p)
 	})
 	if err != nil {
@@ -42,12 +42,12 @@ func (a *App) Resume(ctx context.Context) error {
 	})
 }
 
-func (a *App) printResumed(out io.Writer, r pause.Resumed) {
+func (ui *UI) printResumed(out io.Writer, r pause.Resumed) {
 	failover := "Failover: " + r.Failover
 	if r.FailoverSeconds > 0 {
 		failover = fmt.Sprintf("A failover would work after %.1f s", r.FailoverSeconds)
 	}
-	_, _ = fmt.Fprintf(out, "%s The databases accepted writes after %.1f s. %s.\n", a.Symbol("✓", "OK"),
+	_, _ = fmt.Fprintf(out, "%s The databases accepted writes after %.1f s. %s.\n", ui.Symbol("✓", "OK"),
 		r.WritesSeconds, failover)
 	if len(r.Restarted) > 0 {
 		_, _ = fmt.Fprintf(out, "Restarted, because they did not recover: %s\n", strings.Join(r.Restarted, ", "))

@@ -20,13 +20,13 @@ func (a *App) Restart(ctx context.Context, service string) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.Config.Timeout)
 	defer cancel()
-	_, seconds, err := during(a.UI, func(p *progress.Progress) (any, error) {
+	_, seconds, err := progress.During(a, func(p *progress.Progress) (any, error) {
 		return nil, client.Restart(ctx, a.Config.Namespace, service, p)
 	})
 	if err != nil {
 		return err
 	}
-	a.Note("%s Restarted %s in %.1f s.", a.Symbol("✓", "OK"), service, seconds)
+	a.Done("Restarted %s in %.1f s.", service, seconds)
 	return nil
 }
 
@@ -43,6 +43,6 @@ func (a *App) RestartNode(ctx context.Context, name string) error {
 	if err := (machine.Nodes{Workspace: a.Workspace}).RestartOne(context.WithoutCancel(ctx), name); err != nil {
 		return err
 	}
-	a.Note("%s Restarted %s. See pawskind health --wait.", a.Symbol("✓", "OK"), what)
+	a.Done("Restarted %s. See pawskind health --wait.", what)
 	return nil
 }

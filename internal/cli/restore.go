@@ -83,7 +83,7 @@ func (a *App) restoreBackup(ctx context.Context, path string) error {
 	if err := a.CheckRoom(ctx); err != nil {
 		return err
 	}
-	b, _, err := during(a.UI, func(p *progress.Progress) (*keep.Opened, error) { return a.backups(p).Open(ctx, path) })
+	b, _, err := progress.During(a, func(p *progress.Progress) (*keep.Opened, error) { return a.backups(p).Open(ctx, path) })
 	if err != nil {
 		return problem.OrInterrupted(ctx, err)
 	}
@@ -93,7 +93,7 @@ func (a *App) restoreBackup(ctx context.Context, path string) error {
 	if err := a.ConfirmLoss(fmt.Sprintf(question, parts, b.Name)); err != nil {
 		return err
 	}
-	kept, seconds, err := during(a.UI, func(p *progress.Progress) (string, error) {
+	kept, seconds, err := progress.During(a, func(p *progress.Progress) (string, error) {
 		return a.backups(p).Restore(ctx, b.Draft)
 	})
 	if err != nil {
@@ -120,10 +120,10 @@ func restoreResult(m backup.Manifest) RestoreResult {
 }
 
 // printRestore prints the result as the specification has it (NFR-MAINT-002).
-func (a *App) printRestore(out io.Writer, r RestoreResult) {
+func (ui *UI) printRestore(out io.Writer, r RestoreResult) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	say("Restored from backup %s", r.From)
-	done := a.Symbol("✓", "OK")
+	done := ui.Symbol("✓", "OK")
 	if r.PostgresRows != nil {
 		say("  %s PostgreSQL: %d rows restored", done, *r.PostgresRows)
 	}
@@ -133,5 +133,5 @@ func (a *App) printRestore(out io.Writer, r RestoreResult) {
 	if r.RedisKeys != nil {
 		say("  %s Redis: %d keys restored", done, *r.RedisKeys)
 	}
-	a.Note("It took %.1f s. To go back: pawskind restore %s", r.Seconds, r.Kept)
+	ui.Note("It took %.1f s. To go back: pawskind restore %s", r.Seconds, r.Kept)
 }

@@ -30,7 +30,7 @@ func (a *App) SecretsRotate(ctx context.Context, names []string) error {
 	if r.Env != nil && !a.Confirm(fmt.Sprintf(question, len(names))) {
 		return problem.New(problem.Interrupted, "nothing was done")
 	}
-	rotated, seconds, err := during(a.UI, func(p *progress.Progress) ([]string, error) {
+	rotated, seconds, err := progress.During(a, func(p *progress.Progress) ([]string, error) {
 		r.Seen = showRotation(p)
 		return r.Run(ctx, names)
 	})

@@ -25,10 +25,10 @@ func (a *App) Etcdctl(ctx context.Context, args []string) error {
 }
 
 // run runs a command with this terminal.
-func (a *App) run(command *exec.Cmd, err error) error {
+func (ui *UI) run(command *exec.Cmd, err error) error {
 	if err != nil {
 		return err
 	}
-	command.Stdin, command.Stdout, command.Stderr = os.Stdin, a.Out, a.Err
+	command.Stdin, command.Stdout, command.Stderr = os.Stdin, ui.Out, ui.Err
 	return problem.StatusOf(command.Run())
 }

@@ -51,7 +51,7 @@ func (a *App) SnapshotSave(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	one, seconds, err := during(a.UI, func(p *progress.Progress) (snapshot.Snapshot, error) {
+	one, seconds, err := progress.During(a, func(p *progress.Progress) (snapshot.Snapshot, error) {
 		p.Show(10, "Copying the databases")
 		return keeper.Save(ctx, copier, name)
 	})
@@ -91,7 +91,7 @@ func (a *App) restoreSnapshot(ctx context.Context, one snapshot.Snapshot, move b
 		return err
 	}
 	options := UpOptions{Wait: true, With: a.present(ctx)}
-	kept, _, err := during(a.UI, func(p *progress.Progress) (string, error) {
+	kept, _, err := progress.During(a, func(p *progress.Progress) (string, error) {
 		return keeper.Restore(ctx, one, env, move, p)
 	})
 	if err != nil && kept != "" {
@@ -103,7 +103,7 @@ func (a *App) restoreSnapshot(ctx context.Context, one snapshot.Snapshot, move b
 			Do("Run pawskind up to continue with the present data"))
 	}
 	if kept != "" {
-		a.Note("%s The data is that of %s. To go back: pawskind snapshot undo", a.Symbol("✓", "OK"), one.Name)
+		a.Done("The data is that of %s. To go back: pawskind snapshot undo", one.Name)
 	}
 	return a.Up(ctx, options)
 }
@@ -167,7 +167,7 @@ func (a *App) SnapshotDelete(ctx context.Context, names []string) error {
 		if err := keeper.Remove(ctx, name); err != nil {
 			return err
 		}
-		a.Note("%s Deleted %s", a.Symbol("✓", "OK"), name)
+		a.Done("Deleted %s", name)
 	}
 	return nil
 }

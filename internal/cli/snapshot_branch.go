@@ -39,7 +39,7 @@ func (a *App) SnapshotSwitch(ctx context.Context) error {
 		return err
 	}
 	var owner string
-	exchanged, _, err := during(a.UI, func(p *progress.Progress) (exchanged bool, err error) {
+	exchanged, _, err := progress.During(a, func(p *progress.Progress) (exchanged bool, err error) {
 		owner, exchanged, err = a.snapshots().Switch(ctx, env, from, to, p)
 		return exchanged, err
 	})
@@ -51,10 +51,10 @@ func (a *App) SnapshotSwitch(ctx context.Context) error {
 	case owner == "":
 		return nil
 	case !exchanged:
-		a.Note("%s The present data is saved for %s, too.", a.Symbol("✓", "OK"), owner)
+		a.Done("The present data is saved for %s, too.", owner)
 		return nil
 	}
-	a.Note("%s The databases go back to the data of %s.", a.Symbol("✓", "OK"), to)
+	a.Done("The databases go back to the data of %s.", to)
 	quiet := *a.UI
 	quiet.Quiet = true
 	return (&App{UI: &quiet, Workspace: a.Workspace}).Up(ctx, UpOptions{Wait: true})

@@ -14,10 +14,10 @@ func (a *App) Status(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return a.Show(r, func(out io.Writer) { a.printStatus(out, r) })
+	return a.Show(r, func(out io.Writer) { a.printStatus(out, r, a.Config.Namespace) })
 }
 
-func (a *App) printStatus(out io.Writer, r status.Status) {
+func (ui *UI) printStatus(out io.Writer, r status.Status, namespace string) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	say("Cluster %s is %s (%d nodes, context %s)", r.Cluster.Name, r.Cluster.State, len(r.Cluster.Nodes),
 		r.Cluster.Context)
@@ -33,19 +33,19 @@ func (a *App) printStatus(out io.Writer, r status.Status) {
 		say("The operator is ready (%s)", r.Operator.Image)
 	}
 	if r.Environment == "" {
-		say("There is no environment in namespace %s", a.Config.Namespace)
+		say("There is no environment in namespace %s", namespace)
 		return
 	}
 	say("\nEnvironment %s/%s", r.Namespace, r.Environment)
 	var table [][]string
 	for _, c := range r.Conditions {
-		table = append(table, []string{a.mark(c.Health()), c.Type, c.Status, c.Reason, c.Message})
+		table = append(table, []string{ui.mark(c.Health()), c.Type, c.Status, c.Reason, c.Message})
 	}
 	rows(out, "  ", table)
 	say("\nMembers")
 	table = nil
 	for _, m := range r.Members {
-		table = append(table, []string{a.mark(m.Health), m.Name, m.Role, m.Lag, m.Message})
+		table = append(table, []string{ui.mark(m.Health), m.Name, m.Role, m.Lag, m.Message})
 	}
 	rows(out, "  ", table)
 	say("\nAddresses")

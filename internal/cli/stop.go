@@ -47,7 +47,7 @@ func (a *App) Stop(ctx context.Context) error {
 		return err
 	}
 	a.Config.ForgetPause()
-	a.Note("%s Stopped in %.1f s. All data is kept; pawskind up starts it again.", a.Symbol("✓", "OK"), seconds)
+	a.Done("Stopped in %.1f s. All data is kept; pawskind up starts it again.", seconds)
 	return nil
 }
 
@@ -80,8 +80,7 @@ func (a *App) Down(ctx context.Context, volumes bool, confirmation string) error
 		a.Note("The cluster %s does not exist; there is nothing to delete.", a.Config.Name)
 		return nil
 	}
-	a.Note("%s Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.",
-		a.Symbol("✓", "OK"), seconds, project.Relative(a.Config.ClusterData()))
+	a.Done("Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.", seconds, project.Relative(a.Config.ClusterData()))
 	return nil
 }
 
@@ -90,7 +89,7 @@ func (a *App) Reset(ctx context.Context, confirmation string) error {
 	if err := install.CheckData(a.Config.ClusterData()); err != nil {
 		return err
 	}
-	if err := a.confirmReset(confirmation); err != nil {
+	if err := a.confirmReset(confirmation, a.Config.ClusterData()); err != nil {
 		return err
 	}
 	unlock, err := a.Config.Lock()
@@ -104,15 +103,15 @@ func (a *App) Reset(ctx context.Context, confirmation string) error {
 	if err != nil {
 		return err
 	}
-	a.Note("%s Cluster, data and generated secrets are deleted (%.1f s).", a.Symbol("✓", "OK"), seconds)
+	a.Done("Cluster, data and generated secrets are deleted (%.1f s).", seconds)
 	return nil
 }
 
-func (a *App) confirmReset(confirmation string) error {
-	if confirmation == "" && a.Asks {
-		_, _ = fmt.Fprintf(a.Err, "%s This will DELETE all data volumes (PostgreSQL, etcd, Redis)\n  in %s\n",
-			a.Symbol("⚠ WARNING:", "WARNING:"), a.Config.ClusterData())
-		confirmation = a.ask("Type '" + Phrase + "' to confirm: ")
+func (ui *UI) confirmReset(confirmation, folder string) error {
+	if confirmation == "" && ui.Asks {
+		_, _ = fmt.Fprintf(ui.Err, "%s This will DELETE all data volumes (PostgreSQL, etcd, Redis)\n  in %s\n",
+			ui.Symbol("⚠ WARNING:", "WARNING:"), folder)
+		confirmation = ui.ask("Type '" + Phrase + "' to confirm: ")
 	}
 	if confirmation != Phrase {
 		return problem.New(problem.NotConfirmed, "nothing was deleted: you did not type %s", Phrase)

@@ -12,7 +12,7 @@ import (
 // Support writes an archive that can be attached to a bug report: versions, conditions, events, recent logs and
 // configuration, without secrets. Parts that cannot be read are left out.
 func (a *App) Support(ctx context.Context, file string) error {
-	result, _, err := during(a.UI, func(p *progress.Progress) (support.Result, error) {
+	result, _, err := progress.During(a, func(p *progress.Progress) (support.Result, error) {
 		p.Show(-1, "Collecting versions, events and logs")
 		return support.Write(ctx, a.Workspace, file, a.Version)
 	})

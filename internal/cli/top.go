@@ -29,27 +29,27 @@ func (a *App) Top(ctx context.Context, all, watch bool) error {
 	})
 }
 
-func (a *App) printTop(out io.Writer, r status.Usage) {
+func (ui *UI) printTop(out io.Writer, r status.Usage) {
 	table := [][]string{{"", "CPU", "", "Memory", ""}}
 	for _, n := range r.Nodes {
 		for _, p := range n.Pods {
 			table = append(table, []string{
-				p.Name, processors(p.CPU), a.bar(p.CPU), memoryOf(p.Memory), a.bar(p.Memory),
+				p.Name, processors(p.CPU), ui.bar(p.CPU), memoryOf(p.Memory), ui.bar(p.Memory),
 			})
 		}
 	}
 	table = append(table, []string{})
 	for _, n := range r.Nodes {
-		table = append(table, []string{n.Name, processors(n.CPU), a.bar(n.CPU), memoryOf(n.Memory), a.bar(n.Memory)},
-			[]string{"  disk", "", "", memoryOf(n.Disk), a.bar(n.Disk)})
+		table = append(table, []string{n.Name, processors(n.CPU), ui.bar(n.CPU), memoryOf(n.Memory), ui.bar(n.Memory)},
+			[]string{"  disk", "", "", memoryOf(n.Disk), ui.bar(n.Disk)})
 		if n.Inotify != nil {
 			table = append(table, []string{"  inotify", "", "", fmt.Sprintf("%d of %d", n.Inotify.Used, n.Inotify.Limit),
-				a.bar(*n.Inotify)})
+				ui.bar(*n.Inotify)})
 		}
 	}
 	rows(out, "", table)
 	for _, w := range r.Warnings {
-		_, _ = fmt.Fprintf(out, "%s %s\n", a.paint(yellow, a.Symbol("⚠", "!")), w)
+		_, _ = fmt.Fprintf(out, "%s %s\n", ui.paint(yellow, ui.Symbol("⚠", "!")), w)
 	}
 }
 
@@ -71,31 +71,31 @@ func memoryOf(use usage.Use) string {
 const barWidth = 10
 
 // bar draws the used part of a limit.
-func (a *App) bar(use usage.Use) string {
+func (ui *UI) bar(use usage.Use) string {
 	if use.Limit == 0 {
 		return ""
 	}
 	full := min(barWidth, (use.Percent()*barWidth+50)/100)
-	return strings.Repeat(a.Symbol("█", "#"), full) + strings.Repeat(a.Symbol("░", "."), barWidth-full)
+	return strings.Repeat(ui.Symbol("█", "#"), full) + strings.Repeat(ui.Symbol("░", "."), barWidth-full)
 }
 
 // repeat runs a function once, or with watch every two seconds until the context ends. Then it replaces the screen, and
 // shows errors instead of ending with them, because they may pass.
-func (a *App) repeat(ctx context.Context, watch bool, show func() error) error {
+func (ui *UI) repeat(ctx context.Context, watch bool, show func() error) error {
 	if !watch {
 		return show()
 	}
-	screen := a.Out
-	defer func() { a.Out = screen }()
+	screen := ui.Out
+	defer func() { ui.Out = screen }()
 	for {
 		var page bytes.Buffer
-		a.Out = &page
+		ui.Out = &page
 		if err := show(); err != nil && ctx.Err() == nil {
 			for _, p := range problem.Of(err) {
 				_, _ = fmt.Fprintln(&page, p)
 			}
 		}
-		if a.Format == Text && a.Colour {
+		if ui.Format == Text && ui.Colour {
 			_, _ = fmt.Fprint(screen, "\x1b[H\x1b[2J")
 		}
 		_, _ = screen.Write(page.Bytes())

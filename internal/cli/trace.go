@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/local/appimages"
 	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/logs/search"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
@@ -39,13 +40,13 @@ func (a *App) TraceOn(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	apps, seconds, err := during(a.UI, func(p *progress.Progress) ([]string, error) {
+	apps, seconds, err := progress.During(a, func(p *progress.Progress) ([]string, error) {
 		return appimages.All{Workspace: a.Workspace, Progress: p}.Trace(ctx, client, env, names)
 	})
 	if err != nil {
 		return err
 	}
-	a.Note("%s Recording the requests of %s after %.1f s. See pawskind trace list.", a.Symbol("✓", "OK"),
+	a.Done("Recording the requests of %s after %.1f s. See pawskind trace list.",
 		strings.Join(apps, ", "), seconds)
 	return nil
 }
@@ -58,20 +59,20 @@ func (a *App) TraceOff(ctx context.Context) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.Config.Timeout)
 	defer cancel()
-	_, seconds, err := during(a.UI, func(p *progress.Progress) (any, error) {
+	_, seconds, err := progress.During(a, func(p *progress.Progress) (any, error) {
 		p.Show(50, "Restarting the apps")
 		return nil, client.SetTracing(ctx, env, nil)
 	})
 	if err != nil {
 		return problem.OrInterrupted(ctx, err)
 	}
-	a.Note("%s Requests are no longer recorded (%.1f s).", a.Symbol("✓", "OK"), seconds)
+	a.Done("Requests are no longer recorded (%.1f s).", seconds)
 	return nil
 }
 
 // traceReader returns a reader of the project's traces.
-func (a *App) traceReader(ctx context.Context) (traces.Reader, error) {
-	client, env, err := a.NamedEnvironment(ctx)
+func traceReader(ctx context.Context, w *workspace.Workspace) (traces.Reader, error) {
+	client, env, err := w.NamedEnvironment(ctx)
 	if err != nil {
 		return traces.Reader{}, err
 	}
@@ -82,11 +83,11 @@ func (a *App) traceReader(ctx context.Context) (traces.Reader, error) {
 
 // Trace shows what a request has done: its waterfall, its log messages, and the events that can explain it.
 func (a *App) Trace(ctx context.Context, id string) error {
-	reader, err := a.traceReader(ctx)
+	reader, err := traceReader(ctx, a.Workspace)
 	if err != nil {
 		return err
 	}
-	found, _, err := during(a.UI, func(p *progress.Progress) ([]traces.Trace, error) {
+	found, _, err := progress.During(a, func(p *progress.Progress) ([]traces.Trace, error) {
 		p.Show(-1, "Looking for the trace")
 		return reader.Await(ctx, id)
 	})
@@ -114,7 +115,7 @@ func (a *App) Trace(ctx context.Context, id string) error {
 
 // TraceList lists the newest traces.
 func (a *App) TraceList(ctx context.Context, o traces.Options) error {
-	reader, err := a.traceReader(ctx)
+	reader, err := traceReader(ctx, a.Workspace)
 	if err != nil {
 		return err
 	}

@@ -78,14 +78,6 @@ func (ui *UI) Progress() *progress.Progress {
 		progress.Style{Terminal: ui.Redraws, Symbols: ui.Symbols, Quiet: ui.Quiet, Width: ui.Width})
 }
 
-// during shows the progress of a function, and returns its result and the seconds that it took.
-func during[T any](ui *UI, do func(*progress.Progress) (T, error)) (T, float64, error) {
-	p := ui.Progress()
-	result, err := do(p)
-	_, seconds := p.Finish()
-	return result, seconds, err
-}
-
 // message returns a line for Err.
 func (ui *UI) message(text string) string {
 	if ui.Rename != nil {
@@ -101,6 +93,11 @@ func (ui *UI) Note(format string, args ...any) {
 	}
 }
 
+// Done prints a note that reports a success.
+func (ui *UI) Done(format string, args ...any) {
+	ui.Note("%s %s", ui.Symbol("✓", "OK"), fmt.Sprintf(format, args...))
+}
+
 // Warn prints problems that do not stop the command.
 func (ui *UI) Warn(problems problem.List) {
 	for _, p := range problems {
@@ -114,6 +111,12 @@ func (ui *UI) Fail(err error) {
 		_, _ = io.WriteString(ui.Err, ui.message(p.Error()))
 	}
 }
+
+// IsVerbose reports whether the user wants details.
+func (ui *UI) IsVerbose() bool { return ui.Verbose }
+
+// CanAsk reports whether a user can answer questions.
+func (ui *UI) CanAsk() bool { return ui.Asks }
 
 // Confirm asks a yes-no question. Without a terminal it returns true.
 func (ui *UI) Confirm(question string) bool {

@@ -36,7 +36,7 @@ func (a *App) Uninstall(ctx context.Context) error {
 	}
 	found.Removed = true
 	return a.Show(found, func(io.Writer) {
-		a.Note("%s Deleted. Data and secrets of a project are in its folder .local.", a.Symbol("✓", "OK"))
+		a.Done("Deleted. Data and secrets of a project are in its folder .local.")
 		if program, err := os.Executable(); err == nil {
 			a.Note("To delete the program too: rm %s", program)
 		}

@@ -34,7 +34,7 @@ func (a *App) UpgradePostgres(ctx context.Context, wanted string, rehearse bool)
 	if err := a.CheckRoom(ctx); err != nil {
 		return err
 	}
-	result, _, err := during(a.UI, func(p *progress.Progress) (upgrade.Result, error) {
+	result, _, err := progress.During(a, func(p *progress.Progress) (upgrade.Result, error) {
 		return upgrade.Upgrader{Workspace: a.Workspace, Progress: p}.Postgres(ctx, wanted)
 	})
 	if err != nil {

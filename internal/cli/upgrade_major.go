@@ -55,7 +55,7 @@ func (a *App) upgradeMajor(ctx context.Context, leader, from, to string, rehears
 	if err := a.arrive(ctx, saved, roles); err != nil {
 		return a.stay(ctx, saved, from, errors.Join(err, a.putBack(before, after)))
 	}
-	a.Note("%s PostgreSQL is %s now, with all data. That of %s is the snapshot %s.", a.Symbol("✓", "OK"), to, from,
+	a.Done("PostgreSQL is %s now, with all data. That of %s is the snapshot %s.", to, from,
 		saved)
 	return a.Up(ctx, options)
 }
@@ -67,7 +67,7 @@ func (a *App) alone(do func(*progress.Progress) error) error {
 		return err
 	}
 	defer unlock()
-	_, _, err = during(a.UI, func(p *progress.Progress) (any, error) { return nil, do(p) })
+	_, _, err = progress.During(a, func(p *progress.Progress) (any, error) { return nil, do(p) })
 	return err
 }
 
@@ -87,7 +87,7 @@ func (a *App) rehearse(ctx context.Context, to string) error {
 	if err != nil {
 		return problem.OrInterrupted(ctx, err)
 	}
-	a.Note("%s PostgreSQL %s reads all %d rows of a copy (%.1f s).", a.Symbol("✓", "OK"), to, rows,
+	a.Done("PostgreSQL %s reads all %d rows of a copy (%.1f s).", to, rows,
 		time.Since(start).Seconds())
 	return nil
 }
