@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/local/join"
+	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/patroni"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project/compose"
@@ -75,43 +75,19 @@ func isBusy(err error) bool {
 }
 
 // Up starts the databases, and sets variables of the services that depend on this one.
-func (p Provider) Up(ctx context.Context, a *App, service string) error {
-	if err := a.joinCompose(ctx, true, p.Project); err != nil {
-		return err
-	}
-	if _, err := a.Desired(ctx); err != nil {
-		return err
-	}
-	stack := *a.Config.Stack
-	if !slices.Contains(stack.DatabaseHosts(), strings.ToLower(service)) {
-		return problem.New(problem.ComposeInvalid, "%s is no database of %s", service, strings.Join(stack.Files, " and ")).
-			Do("Name all files in COMPOSE_FILE instead of --file, and profiles in COMPOSE_PROFILES")
-	}
-	if err := a.Up(ctx, UpOptions{Wait: true}); err != nil {
-		return err
-	}
-	if slices.Contains(stack.Replaced, service) { // its clients have their variables from the Compose file
-		return nil
-	}
-	passwords, err := a.Credentials(ctx)
+func (p Provider) Up(ctx context.Context, a *App, name string) error {
+	service, err := join.ChooseService(ctx, a.Workspace, p.Project, name)
 	if err != nil {
 		return err
 	}
-	joined, err := a.Config.Joined()
-	if err != nil {
+	if err := start.Up(ctx, a.Workspace, a.UI, start.Options{Wait: true}); err != nil {
 		return err
 	}
-	loaded, err := compose.Load(ctx, a.Config.Root, joined.File)
-	if err != nil {
-		return err
+	variables, err := service.ClientVariables(ctx)
+	for _, variable := range variables {
+		p.send("setenv", variable)
 	}
-	own := loaded.OwnVariables(service, strings.ToUpper(service)+"_")
-	for _, variable := range join.Variables(stack, service, passwords) {
-		if name, _, _ := strings.Cut(variable, "="); !slices.Contains(own, name) { // Docker Compose would replace it
-			p.send("setenv", variable)
-		}
-	}
-	return nil
+	return err
 }
 
 // Metadata prints the options of a provider service, as Docker Compose expects them.

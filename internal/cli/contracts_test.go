@@ -152,7 +152,7 @@ func TestContracts(t *testing.T) {
 			{Name: "postgres", Address: "patroni-leader.paws360.svc:5432", NodePort: 30432},
 		},
 	}))
-	t.Run("up", contract("up", "pawskind up -o json", UpResult{
+	t.Run("up", contract("up", "pawskind up -o json", start.Result{
 		Cluster: "pawskind", Context: "kind-pawskind", Namespace: "paws360", Environment: "paws360", Profile: "full",
 		Health: v1alpha1.Healthy, Healthy: 14, Members: 14,
 		Addresses:   []workspace.Address{{Name: "Redis", Address: "redis://localhost:6379"}},

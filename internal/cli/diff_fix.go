@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/githook"
+	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/parity/comparison"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -40,7 +41,7 @@ func (a *App) applyProject(ctx context.Context) error {
 	if running, _ := a.IsRunning(ctx); !running {
 		return nil
 	}
-	return New(a.quiet(), a.Config, a.Version).Up(ctx, UpOptions{Wait: true})
+	return New(a.quiet(), a.Config, a.Version).Up(ctx, UpOptions{Options: start.Options{Wait: true}})
 }
 
 // quiet returns the UI without the results of commands, so that those of the current one stay alone.

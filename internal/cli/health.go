@@ -37,13 +37,7 @@ func (a *App) Health(ctx context.Context, o HealthOptions) error {
 	if err := a.Show(result, func(out io.Writer) { a.printHealth(out, result) }); err != nil {
 		return err
 	}
-	if err := result.Problem(); err != nil {
-		return err
-	}
-	if err := a.checkCompose(ctx); err != nil || !o.Strict {
-		return err
-	}
-	return result.LogProblem()
+	return result.Judge(ctx, a.Workspace, o.Strict)
 }
 
 // printHealth prints the report of addendum §5. It lists unhealthy members, and with --verbose all

@@ -147,7 +147,7 @@ func (ui *UI) showPlan(folder string, p plan.Plan) {
 		return
 	}
 	ui.Note("")
-	ui.showNotes(p.Stack.Notes)
+	ui.ShowNotes(p.Stack.Notes)
 	ui.Note("")
 }
 

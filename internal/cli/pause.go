@@ -12,11 +12,6 @@ import (
 
 // Pause freezes the stack. It keeps its memory, but uses no processor.
 func (a *App) Pause(ctx context.Context) error {
-	unlock, err := a.Config.Lock()
-	if err != nil {
-		return err
-	}
-	defer unlock()
 	if err := pause.Pause(ctx, a.Workspace); err != nil {
 		return err
 	}
@@ -26,11 +21,6 @@ func (a *App) Pause(ctx context.Context) error {
 
 // Resume continues a stack that was paused, or whose machine slept.
 func (a *App) Resume(ctx context.Context) error {
-	unlock, err := a.Config.Lock()
-	if err != nil {
-		return err
-	}
-	defer unlock()
 	resumed, _, err := progress.During(a, func(p *progress.Progress) (pause.Resumed, error) {
 		return pause.Resume(ctx, a.Workspace, p)
 	})

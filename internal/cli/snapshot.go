@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/snapshot"
@@ -90,7 +91,7 @@ func (a *App) restoreSnapshot(ctx context.Context, one snapshot.Snapshot, move b
 	if err := a.ConfirmLoss(fmt.Sprintf(question, one.Name, one.Time.Local().Format(time.DateTime))); err != nil {
 		return err
 	}
-	options := UpOptions{Wait: true, With: a.present(ctx)}
+	options := UpOptions{Options: start.Again(ctx, a.Workspace)}
 	kept, _, err := progress.During(a, func(p *progress.Progress) (string, error) {
 		return keeper.Restore(ctx, one, env, move, p)
 	})

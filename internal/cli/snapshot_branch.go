@@ -5,6 +5,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/githook"
 	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 )
@@ -57,5 +58,5 @@ func (a *App) SnapshotSwitch(ctx context.Context) error {
 	a.Done("The databases go back to the data of %s.", to)
 	quiet := *a.UI
 	quiet.Quiet = true
-	return (&App{UI: &quiet, Workspace: a.Workspace}).Up(ctx, UpOptions{Wait: true})
+	return (&App{UI: &quiet, Workspace: a.Workspace}).Up(ctx, UpOptions{Options: start.Options{Wait: true}})
 }

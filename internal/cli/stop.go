@@ -6,6 +6,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/local/pause"
 	"github.com/paws360/pawskind/internal/local/remove"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -16,38 +17,17 @@ const Phrase = "yes-delete-all-data"
 
 // Stop stops the cluster's nodes. Containers and data are kept.
 func (a *App) Stop(ctx context.Context) error {
-	unlock, err := a.Config.Lock()
-	if err != nil {
+	before, seconds, err := pause.Stop(ctx, a.Workspace, a.UI)
+	switch {
+	case err != nil:
 		return err
-	}
-	defer unlock()
-	c, nodes, err := a.Cluster(ctx)
-	if err != nil {
-		return err
-	}
-	switch cluster.StateOf(nodes) {
-	case cluster.Absent:
+	case before == cluster.Absent:
 		a.Note("The cluster %s does not exist; there is nothing to stop.", a.Config.Name)
-		return nil
-	case cluster.Stopped:
+	case before == cluster.Stopped:
 		a.Note("The cluster %s is stopped already.", a.Config.Name)
-		return nil
+	default:
+		a.Done("Stopped in %.1f s. All data is kept; pawskind up starts it again.", seconds)
 	}
-	if err := a.CheckOwner(ctx, c, nodes); err != nil {
-		return err
-	}
-	if err := a.leaveCompose(ctx); err != nil {
-		return err
-	}
-	p := a.Progress()
-	p.Show(10, "Stopping the databases and the cluster's nodes")
-	err = c.Stop(ctx, nodes)
-	_, seconds := p.Finish()
-	if err != nil {
-		return err
-	}
-	a.Config.ForgetPause()
-	a.Done("Stopped in %.1f s. All data is kept; pawskind up starts it again.", seconds)
 	return nil
 }
 
@@ -56,31 +36,29 @@ func (a *App) Down(ctx context.Context, volumes bool, confirmation string) error
 	if volumes {
 		return a.Reset(ctx, confirmation)
 	}
-	unlock, err := a.Config.Lock()
-	if err != nil {
+	existed, seconds, err := remove.Down(ctx, a.Workspace, a.UI)
+	switch {
+	case err != nil:
 		return err
-	}
-	defer unlock()
-	c, nodes, err := a.OwnCluster(ctx)
-	if err != nil {
-		return err
-	}
-	if err := a.leaveCompose(ctx); err != nil {
-		return err
-	}
-	p := a.Progress()
-	p.Show(10, "Deleting the cluster %s", a.Config.Name)
-	err = c.Delete(ctx)
-	_, seconds := p.Finish()
-	if err != nil {
-		return err
-	}
-	a.Config.ForgetPause()
-	if len(nodes) == 0 {
+	case !existed:
 		a.Note("The cluster %s does not exist; there is nothing to delete.", a.Config.Name)
-		return nil
+	default:
+		a.Done("Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.",
+			seconds, project.Relative(a.Config.ClusterData()))
 	}
-	a.Done("Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.", seconds, project.Relative(a.Config.ClusterData()))
+	return nil
+}
+
+// DownClean deletes the cluster, complete or not, with its network and volumes. It keeps the data.
+func (a *App) DownClean(ctx context.Context) error {
+	if err := a.Down(ctx, false, ""); err != nil {
+		return err
+	}
+	e, err := a.Engine(ctx)
+	if err != nil {
+		return err
+	}
+	remove.Leftovers(ctx, e, a.Config.Name)
 	return nil
 }
 
@@ -92,13 +70,8 @@ func (a *App) Reset(ctx context.Context, confirmation string) error {
 	if err := a.confirmReset(confirmation, a.Config.ClusterData()); err != nil {
 		return err
 	}
-	unlock, err := a.Config.Lock()
-	if err != nil {
-		return err
-	}
-	defer unlock()
 	p := a.Progress()
-	err = remove.Reset(ctx, a.Workspace, p)
+	err := remove.Reset(ctx, a.Workspace, p)
 	_, seconds := p.Finish()
 	if err != nil {
 		return err

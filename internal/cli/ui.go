@@ -224,8 +224,8 @@ func rows(out io.Writer, indent string, table [][]string) {
 	}
 }
 
-// showNotes prints what a user should know of the project's files.
-func (ui *UI) showNotes(notes []project.Note) {
+// ShowNotes prints what a user should know of the project's files.
+func (ui *UI) ShowNotes(notes []project.Note) {
 	if ui.Format != Text || len(notes) == 0 {
 		return
 	}

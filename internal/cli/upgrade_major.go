@@ -13,6 +13,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/local/images"
+	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/pki/renew"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
@@ -36,7 +37,7 @@ func (a *App) upgradeMajor(ctx context.Context, leader, from, to string, rehears
 	saved := fmt.Sprintf("postgres-%s-%s", from, time.Now().Format("2006-01-02-150405"))
 	a.Note("If this is interrupted: set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
 		from, project.File, saved)
-	options := UpOptions{Wait: true, With: a.present(ctx)}
+	options := UpOptions{Options: start.Again(ctx, a.Workspace)}
 	var roles []byte
 	err := a.alone(func(p *progress.Progress) (err error) {
 		roles, err = a.backups(p).Leave(ctx, leader, saved, to)
@@ -75,7 +76,7 @@ func (a *App) rehearse(ctx context.Context, to string) error {
 	if err := errors.Join(a.snapshots().CheckSave(), a.CheckRoom(ctx)); err != nil {
 		return err
 	}
-	start := time.Now()
+	began := time.Now()
 	var rows int64
 	err := a.alone(func(p *progress.Progress) error {
 		copier, err := a.snapshots().Copier(ctx)
@@ -88,7 +89,7 @@ func (a *App) rehearse(ctx context.Context, to string) error {
 		return problem.OrInterrupted(ctx, err)
 	}
 	a.Done("PostgreSQL %s reads all %d rows of a copy (%.1f s).", to, rows,
-		time.Since(start).Seconds())
+		time.Since(began).Seconds())
 	return nil
 }
 
@@ -143,7 +144,7 @@ func (a *App) stay(ctx context.Context, saved, version string, cause error) erro
 	back := &App{UI: &yes, Workspace: a.Workspace, Version: a.Version}
 	_, err := a.snapshots().Find(saved)
 	if err != nil { // nothing was deleted yet
-		err = back.Up(ctx, UpOptions{Wait: true})
+		err = back.Up(ctx, UpOptions{Options: start.Options{Wait: true}})
 	} else if err = back.SnapshotRestore(ctx, saved); err != nil {
 		err = problem.New(problem.RestoreFailed, "the data is in the snapshot %s", saved).Because(err).
 			Do("Fix the cause, for example free some disk space, and run pawskind snapshot restore %s", saved)

@@ -27,3 +27,19 @@ func WriteOverride(c *project.Config, program string) error {
 	}
 	return nil
 }
+
+// Command returns how to start the services that stay in Docker Compose, or "".
+func Command(c *project.Config) string {
+	joined, err := c.Joined()
+	if err != nil || joined == nil {
+		return ""
+	}
+	command := "docker compose"
+	if len(c.Stack.Replaced) > 0 {
+		for _, file := range c.Stack.Files {
+			command += " -f " + project.Relative(filepath.Join(c.Root, file))
+		}
+		command += " -f " + project.Relative(OverrideFile(c))
+	}
+	return command + " up"
+}

@@ -1,4 +1,4 @@
-// Package pause freezes a running stack, and continues it where it was.
+// Package pause freezes or stops a running stack, and continues a frozen one where it was.
 package pause
 
 import (
@@ -13,6 +13,11 @@ import (
 
 // Pause freezes all nodes. It does nothing if they are frozen. An interruption comes too late: it takes a moment.
 func Pause(ctx context.Context, w *workspace.Workspace) error {
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	c, nodes, err := w.OwnCluster(ctx)
 	if err != nil {
 		return err

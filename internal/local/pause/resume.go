@@ -24,6 +24,11 @@ type Resumed struct {
 // Resume continues a stack that was paused, or whose machine slept. It waits until the databases accept writes, and
 // until a failover would work.
 func Resume(ctx context.Context, w *workspace.Workspace, p *progress.Progress) (r Resumed, err error) {
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return r, err
+	}
+	defer unlock()
 	began := time.Now()
 	if err := thaw(ctx, w); err != nil {
 		return r, err

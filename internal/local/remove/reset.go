@@ -18,6 +18,11 @@ import (
 // Reset deletes a project's cluster with all its data. It deletes the generated secrets too, unless another cluster of
 // the project uses them.
 func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) error {
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	e, err := w.Engine(ctx)
 	if err != nil {
 		return err

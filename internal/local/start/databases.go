@@ -43,7 +43,7 @@ func (s *Start) runScripts(ctx context.Context) error {
 	waiting, cancel := context.WithTimeout(ctx, s.Config.Timeout)
 	defer cancel()
 	report, err := s.client.Follow(waiting, s.env.Namespace, s.env.Name, s.stopped(), func(state install.Step) {
-		s.Show(50, "%s", state.Text(s.Verbose))
+		s.Show(50, "%s", state.Text(s.user.IsVerbose()))
 	})
 	if err != nil {
 		return err

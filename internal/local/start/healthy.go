@@ -27,7 +27,7 @@ func (s *Start) awaitHealthy(ctx context.Context) error {
 		if state.Expected > 0 {
 			percent += 44 * state.Healthy / state.Expected
 		}
-		s.Show(percent, "%s", state.Text(s.Verbose))
+		s.Show(percent, "%s", state.Text(s.user.IsVerbose()))
 	})
 	if err != nil {
 		return err

@@ -11,32 +11,10 @@ import (
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/initdb"
 	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/local/join"
 	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 )
-
-// Options control the start.
-type Options struct {
-	// Wait waits until the environment is healthy.
-	Wait bool
-	// Retain keeps a new cluster if the start fails.
-	Retain bool
-	// Verbose shows why the start waits.
-	Verbose bool
-	// With are options of the environment: Metrics.
-	With []string
-}
-
-// User answers the questions of a start.
-type User interface {
-	Warn(problems problem.List)
-	Confirm(question string) bool
-	// ConfirmLoss asks before data is lost.
-	ConfirmLoss(question string) error
-	Symbol(symbol, plain string) string
-	Progress() *progress.Progress
-}
 
 // Start is one start of the stack.
 type Start struct {
@@ -73,33 +51,29 @@ type Start struct {
 	undos []func(*Start, context.Context) error
 }
 
-// Result is a stack that runs.
-type Result struct {
-	// Report is nil if the start did not wait.
-	Report *health.Report
-	// LeftOut are the apps that have no new image.
-	LeftOut   []appimages.LeftOut
-	Addresses workspace.Addresses
-	Phases    []progress.Phase
-	Seconds   float64
-}
-
 // New returns the start of a project's environment.
 func New(w *workspace.Workspace, env *v1alpha1.PawsEnvironment, user User, o Options) *Start {
 	return &Start{Options: o, Workspace: w, Progress: user.Progress(), user: user, env: env}
 }
 
-// Run starts the stack from any state.
-func (s *Start) Run(ctx context.Context) (Result, error) {
+// run runs all steps that come before the result.
+func (s *Start) run(ctx context.Context) (Result, error) {
 	if err := s.runAll(ctx, steps()); err != nil {
 		return Result{}, s.fail(ctx, err)
 	}
 	phases, seconds := s.Finish()
-	return Result{s.report, s.leftOut, s.published(), phases, seconds}, nil
+	r := Result{
+		Cluster: s.Config.Name, Context: s.Config.Context(), Namespace: s.env.Namespace, Environment: s.env.Name,
+		Profile: s.Config.Profile, Health: v1alpha1.Unknown, LeftOut: appimages.NotRunning(s.leftOut),
+		Addresses: s.published(), Credentials: s.Config.SecretsFile(), Phases: phases, Seconds: seconds,
+		Report: s.report, ComposeCommand: join.Command(s.Config),
+	}
+	if s.report != nil {
+		r.Health = s.report.Overall
+		r.Healthy, r.Members = s.report.Healthy()
+	}
+	return r, nil
 }
-
-// Afterwards does what need not delay the result.
-func (s *Start) Afterwards(ctx context.Context) error { return s.runAll(ctx, afterwards()) }
 
 // found reports whether a running cluster exists.
 func (s *Start) found() bool { return s.state == cluster.Running }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/local/join"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/logs"
 	"github.com/paws360/pawskind/internal/problem"
@@ -97,6 +98,18 @@ func (c HealthCheck) lastKnown(ctx context.Context, client *install.Client, name
 		return nil
 	}
 	return &LastKnown{env.Status.Conditions, client.Pods(ctx, c.Config.Namespace)}
+}
+
+// Judge returns an error if a member is not healthy, or if services in Docker Compose cannot reach the databases. With
+// strict, errors in recent logs count too.
+func (h Health) Judge(ctx context.Context, w *workspace.Workspace, strict bool) error {
+	if err := h.Problem(); err != nil {
+		return err
+	}
+	if err := join.Check(ctx, w); err != nil || !strict {
+		return err
+	}
+	return h.LogProblem()
 }
 
 // LogProblem returns the problem of the first member with errors in its recent log, or nil.
