@@ -11,7 +11,6 @@ import (
 
 func (r *root) backup() *cobra.Command {
 	var o keep.Order
-	var newest int
 	c := &cobra.Command{
 		Use: "backup [NAME]", Args: arguments(cobra.MaximumNArgs(1)),
 		Short: "Write dumps of all databases in their own formats",
@@ -27,15 +26,15 @@ Volumes of apps are not part of it: see pawskind snapshot.`,
 			if len(args) > 0 {
 				o.Name = args[0]
 			}
-			if c.Flags().Changed("keep") && newest < 1 {
+			if c.Flags().Changed("keep") && o.Newest < 1 {
 				return usage(errors.New("--keep must be 1 or more"))
 			}
-			return app.Backup(c.Context(), o, newest)
+			return app.Backup(c.Context(), o)
 		}),
 	}
 	c.Flags().BoolVar(&o.Verify, "verify", false, "restore the backup for a test, and compare all rows and keys")
 	c.Flags().BoolVar(&o.Snapshot, "snapshot", false, "also save a snapshot of the same name")
-	c.Flags().IntVar(&newest, "keep", 0, "delete all but this many of the backups that have no name of their own")
+	c.Flags().IntVar(&o.Newest, "keep", 0, "delete all but this many of the backups that have no name of their own")
 	return c
 }
 

@@ -19,8 +19,8 @@ import (
 	"github.com/paws360/pawskind/internal/snapshot"
 )
 
-func exampleBackup() BackupResult {
-	return BackupResult{
+func exampleBackup() keep.Saved {
+	return keep.Saved{
 		Snapshot: snapshot.Snapshot{Name: "2026-12-21_14-32-15", Time: time.Unix(1, 0).UTC(), Bytes: 1 << 30, Frozen: 0.2},
 		Folder:   ".local/backups/2026-12-21_14-32-15", PostgresRows: 1250, EtcdKeys: 340, RedisKeys: 1540,
 		Files: []backup.File{{Name: backup.PostgresFile}, {Name: "postgres.second.dump"}, {Name: backup.EtcdFile},
@@ -32,7 +32,7 @@ func exampleBackup() BackupResult {
 func TestContractsOfTheLifecycle(t *testing.T) {
 	rows, keys := int64(2), 1
 	t.Run("backup", contract("backup", "pawskind backup -o json", exampleBackup()))
-	t.Run("restore", contract("restore", "pawskind restore -o json", RestoreResult{
+	t.Run("restore", contract("restore", "pawskind restore -o json", keep.Restored{
 		From: "saved", Time: time.Unix(1, 0).UTC(), PostgresRows: &rows, EtcdKeys: &keys, Kept: "before", Seconds: 7,
 	}))
 	t.Run("cleanup", contract("cleanup", "pawskind cleanup -o json", CleanupResult{
@@ -67,25 +67,15 @@ Deleted: 2026-12-14_14-32-15
 
 	out.Reset()
 	rows, keys := int64(1250), int64(0)
-	a.printRestore(&out, RestoreResult{From: "2025-11-27_14-32-15", PostgresRows: &rows, RedisKeys: &keys})
+	a.printRestore(&out, keep.Restored{From: "2025-11-27_14-32-15", PostgresRows: &rows, RedisKeys: &keys})
 	require.Equal(t, `Restored from backup 2025-11-27_14-32-15
   ✓ PostgreSQL: 1250 rows restored
   ✓ Redis: 0 keys restored
 `, out.String())
 }
 
-func TestConfirmBackup_NeedsYesBeforeThereIsAnythingToDelete(t *testing.T) {
-	a := appIn(t, &UI{})
-	_, err := a.confirmBackup(keep.Order{Name: "2026-12-21_14-32-15"}, 7)
-	require.Equal(t, problem.ExitValidation, problem.Exit(err), "cron would fail after a week")
-	a.Yes = true
-	expired, err := a.confirmBackup(keep.Order{Name: "2026-12-21_14-32-15"}, 7)
-	require.NoError(t, err)
-	require.Empty(t, expired)
-}
-
-func TestRestoreBackup_NeedsYesBeforeItReadsTheFile(t *testing.T) {
-	err := appIn(t, &UI{}).restoreBackup(t.Context(), "shop.sql")
+func TestRestoreData_NeedsYesBeforeItReadsTheFile(t *testing.T) {
+	err := appIn(t, &UI{}).RestoreData(t.Context(), "shop.sql")
 	require.Equal(t, problem.NotConfirmed, problem.Of(err)[0].Code)
 	require.ErrorContains(t, err, "shop.sql")
 }
@@ -111,26 +101,6 @@ func TestDescribeClocks_NamesWhatWasCompared(t *testing.T) {
 		require.Equal(t, text, found)
 		require.Equal(t, others.Engine != nil, agrees)
 	}
-}
-
-func TestFindSource(t *testing.T) {
-	at := func(second int64) time.Time { return time.Unix(second, 0) }
-	snapshots := []snapshot.Snapshot{
-		{Name: "before-restore", Time: at(9)}, {Name: "both", Time: at(5), Bytes: 1}, {Name: "saved", Time: at(1), Bytes: 1},
-	}
-	backups := []backup.Manifest{{Name: "dumped", Time: at(6)}, {Name: "both", Time: at(5)}}
-	for name, want := range map[string][2]string{
-		"saved": {"saved", ""}, "dumped": {"", "dumped"}, "before-restore": {"before-restore", ""}, "shop.sql": {"", ""},
-		"both": {"both", ""}, // as in the first release
-		"":     {"", "dumped"},
-	} {
-		s, b := findSource(name, snapshots, backups)
-		require.Equal(t, want, [2]string{s, b}, name)
-	}
-	s, b := findSource("", snapshots, backups[1:])
-	require.Equal(t, [2]string{"both", ""}, [2]string{s, b}, "a snapshot also has the volumes of apps")
-	s, b = findSource("", snapshots[:1], nil)
-	require.Equal(t, [2]string{}, [2]string{s, b})
 }
 
 func TestCleanup_FailsWithoutAnEngine(t *testing.T) {

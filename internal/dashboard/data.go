@@ -7,7 +7,6 @@ import (
 	"github.com/paws360/pawskind/internal/dev/migrations"
 	"github.com/paws360/pawskind/internal/parity"
 	"github.com/paws360/pawskind/internal/parity/comparison"
-	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/snapshot"
 	"github.com/paws360/pawskind/internal/snapshot/keep"
 )
@@ -96,9 +95,6 @@ func (s *Server) snapshots(_ *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	list, err := keep.Keeper{Workspace: project}.Store().List()
-	if err != nil {
-		err = problem.New(problem.FileFailed, "cannot read the snapshots").Because(err)
-	}
+	list, err := keep.Keeper{Workspace: project}.List()
 	return Snapshots{list}, err
 }

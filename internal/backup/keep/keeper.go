@@ -28,6 +28,15 @@ func (k Keeper) Store() backup.Store {
 	return backup.Store{Folder: filepath.Join(k.Config.Local(), "backups")}
 }
 
+// list returns the backups, the newest first.
+func (k Keeper) list() ([]backup.Manifest, error) {
+	list, err := k.Store().List()
+	if err != nil {
+		return nil, problem.New(problem.FileFailed, "cannot read the backups").Because(err)
+	}
+	return list, nil
+}
+
 // image returns the image with a database's server that the container engine has. If there is none, it is built.
 func (k Keeper) image(ctx context.Context, name string) (scratch.Image, error) {
 	e, err := k.Engine(ctx)

@@ -18,6 +18,8 @@ type Order struct {
 	Snapshot bool
 	// Verify restores the backup for a test, before it replaces an older one.
 	Verify bool
+	// Newest is how many of the backups without a name of their own are kept. With 0, all are kept.
+	Newest int
 	// Expired are the backups that are deleted afterwards.
 	Expired []backup.Manifest
 }

@@ -1,4 +1,3 @@
-// Package upgrade replaces the databases' programs by newer minor versions while the stack runs.
 package upgrade
 
 import (

@@ -61,11 +61,20 @@ func (k Keeper) Copier(ctx context.Context) (snapshot.Copier, error) {
 	return snapshot.Copier{Engine: e, Image: image, Freeze: freeze, Thaw: thaw}, thaw()
 }
 
-// Find returns a snapshot. Without a name, it is the newest that was saved.
-func (k Keeper) Find(name string) (snapshot.Snapshot, error) {
+// List returns the snapshots, the newest first.
+func (k Keeper) List() ([]snapshot.Snapshot, error) {
 	list, err := k.Store().List()
 	if err != nil {
-		return snapshot.Snapshot{}, problem.New(problem.FileFailed, "cannot read the snapshots").Because(err)
+		return list, problem.New(problem.FileFailed, "cannot read the snapshots").Because(err)
+	}
+	return list, nil
+}
+
+// Find returns a snapshot. Without a name, it is the newest that was saved.
+func (k Keeper) Find(name string) (snapshot.Snapshot, error) {
+	list, err := k.List()
+	if err != nil {
+		return snapshot.Snapshot{}, err
 	}
 	for _, one := range list {
 		if one.Name == name || name == "" && one.Saved() {

@@ -91,9 +91,9 @@ func (k Keeper) Switch(
 
 // newestOf returns the newest snapshot with the data of a branch.
 func (k Keeper) newestOf(branch string) (one snapshot.Snapshot, found bool, err error) {
-	list, err := k.Store().List()
+	list, err := k.List()
 	if err != nil {
-		return one, false, problem.New(problem.FileFailed, "cannot read the snapshots").Because(err)
+		return one, false, err
 	}
 	for _, one := range list {
 		if k.ownerOf(k.Store().Data(one.Name)) == branch {

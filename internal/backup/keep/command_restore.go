@@ -1,0 +1,123 @@
+package keep
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/local/start"
+	"github.com/paws360/pawskind/internal/local/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/snapshot"
+	snapshots "github.com/paws360/pawskind/internal/snapshot/keep"
+)
+
+// Restored is a backup or a file that was restored.
+type Restored struct {
+	// From is the name of the backup or the file.
+	From string    `json:"from"`
+	Time time.Time `json:"time"`
+	// PostgresRows, EtcdKeys and RedisKeys count what was restored. They are missing if the backup has no such part.
+	PostgresRows *int64 `json:"postgresRows,omitempty"`
+	EtcdKeys     *int   `json:"etcdKeys,omitempty"`
+	RedisKeys    *int64 `json:"redisKeys,omitempty"`
+	// Kept is the snapshot with the data from before.
+	Kept    string  `json:"kept"`
+	Seconds float64 `json:"totalSeconds"`
+}
+
+// Restore puts back a backup, a snapshot or a dump of somebody else's database. Without a name, it takes the newest
+// backup or snapshot. For a snapshot it returns nil: that ends with a start, which shows its own result.
+func Restore(ctx context.Context, w *workspace.Workspace, user start.User, from string) (*Restored, error) {
+	saved, err := snapshots.Keeper{Workspace: w}.List()
+	if err != nil {
+		return nil, err
+	}
+	k := Keeper{Workspace: w}
+	backups, err := k.list()
+	if err != nil {
+		return nil, err
+	}
+	switch s, b := findSource(from, saved, backups); {
+	case s != "":
+		return nil, snapshots.Restore(ctx, w, user, s)
+	case b != "":
+		from = k.Store().Path(b)
+	case from == "":
+		return nil, problem.New(problem.BackupMissing, "there is no backup").Do("Run pawskind backup")
+	}
+	return restoreBackup(ctx, w, user, from)
+}
+
+// findSource returns the snapshot or the backup with a name, or else the newest one. Both are empty if there is none.
+func findSource(name string, saved []snapshot.Snapshot, backups []backup.Manifest) (snapshotName, backupName string) {
+	s := slices.IndexFunc(saved, func(s snapshot.Snapshot) bool { return s.Name == name || name == "" && s.Saved() })
+	b := slices.IndexFunc(backups, func(m backup.Manifest) bool { return m.Name == name || name == "" })
+	if s >= 0 && (b < 0 || name != "" || !backups[b].Time.After(saved[s].Time)) {
+		return saved[s].Name, ""
+	}
+	if b >= 0 {
+		return "", backups[b].Name
+	}
+	return "", ""
+}
+
+// restoreBackup replaces the data of the running databases by that of a backup's folder, or of another file.
+func restoreBackup(ctx context.Context, w *workspace.Workspace, user workspace.User, path string) (*Restored, error) {
+	if !user.CanAsk() { // to read a dump can take minutes
+		if err := user.ConfirmLoss("The present data will be replaced by that of " + path + ". Continue?"); err != nil {
+			return nil, err
+		}
+	}
+	if _, _, err := w.OwnEnvironment(ctx); err != nil {
+		return nil, err
+	}
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	if err := w.CheckRoom(ctx); err != nil {
+		return nil, err
+	}
+	b, _, err := progress.During(user, func(p *progress.Progress) (*Opened, error) {
+		return Keeper{Workspace: w, Progress: p}.Open(ctx, path)
+	})
+	if err != nil {
+		return nil, problem.OrInterrupted(ctx, err)
+	}
+	defer b.Close()
+	question := "The data of %s will be replaced by that of %s. The present data is kept as a snapshot. Continue?"
+	parts := strings.Join(Keeper{Workspace: w}.Parts(b.Manifest), ", ")
+	if err := user.ConfirmLoss(fmt.Sprintf(question, parts, b.Name)); err != nil {
+		return nil, err
+	}
+	kept, seconds, err := progress.During(user, func(p *progress.Progress) (string, error) {
+		return Keeper{Workspace: w, Progress: p}.Restore(ctx, b.Draft)
+	})
+	if err != nil {
+		return nil, err
+	}
+	result := restoreResult(b.Manifest)
+	result.Kept, result.Seconds = kept, seconds
+	return &result, nil
+}
+
+func restoreResult(m backup.Manifest) Restored {
+	r := Restored{From: m.Name, Time: m.Time}
+	if m.Postgres != nil {
+		rows := m.Rows()
+		r.PostgresRows = &rows
+	}
+	if m.Etcd != nil {
+		r.EtcdKeys = &m.Etcd.Keys
+	}
+	if m.Redis != nil {
+		r.RedisKeys = &m.Redis.Keys
+	}
+	return r
+}
