@@ -26,13 +26,13 @@ func TestContractsOfDriftAndData(t *testing.T) {
 		Fact: "patroni.ttl", Severity: parity.Critical, Here: parity.Side{Value: "30"},
 		Target: parity.Side{Value: "40", Source: "staging.yaml:3"}, Impact: "Failover takes longer.",
 	}
-	t.Run("diff", contract("diff", "pawskind diff -o json", DiffResult{comparison.ModeRuntime, parity.Report{
+	t.Run("diff", contract("diff", "pawskind diff -o json", DiffResult{Mode: comparison.ModeRuntime, Report: parity.Report{
 		Target: "staging", Findings: []parity.Finding{finding},
 		Unread: []parity.Unread{{Source: "db.yaml:3", Reason: "encrypted"}},
 		Score: parity.Score{
 			Points: 93, Low: 93, High: 93, Parts: []parity.Part{{Name: "configuration", Points: 20, Of: 25}},
 		},
-	}, true}))
+	}, Passed: true}))
 	t.Run("diff-explain", contract("diff-explain", "pawskind diff explain -o json", finding))
 	t.Run("parity-lock", contract("parity-lock", "pawskind parity lock -o json", LockResult{
 		File: parity.LockFile, Name: "staging", Facts: 120,

@@ -119,19 +119,3 @@ func TestDiff_LeadsWithWhatWasNotRead(t *testing.T) {
 		})
 	}
 }
-
-func TestFailCondition_CountsWhatIsUnknown(t *testing.T) {
-	for condition, want := range map[string][3]bool{ // all read, partly read, nothing read
-		"":          {false, false, false},
-		"critical":  {false, true, true},
-		"warning":   {false, true, true},
-		"score<100": {false, true, true},
-	} {
-		fails, err := failCondition(condition)
-		require.NoError(t, err)
-		got := [3]bool{fails(compared(t, 3, 0)), fails(compared(t, 2, 1)), fails(compared(t, 0, 0))}
-		require.Equal(t, want, got, condition)
-	}
-	_, err := failCondition("score>1")
-	require.Error(t, err)
-}

@@ -33,35 +33,18 @@ type LockResult struct {
 // ParityLock writes the facts of an environment to a file, without secrets. Staging's pipeline writes it, and projects
 // check it in.
 func (a *App) ParityLock(ctx context.Context, o LockOptions) error {
-	var facts parity.Facts
-	rules, err := comparison.ReadRules(a.Config)
-	if err != nil {
-		return err
-	}
-	if o.Source == "" {
-		here, _, ownErr := comparison.OwnFacts(ctx, a.Workspace, "")
-		if ownErr != nil {
-			return ownErr
-		}
-		facts = *here
-	} else if facts, _, err = comparison.ReadTarget(ctx, a.Config, o.Source, rules); err != nil {
-		return err
-	}
-	if o.Name != "" {
-		facts.Name = o.Name
-	}
-	content, err := facts.Lock(rules)
+	lock, err := comparison.NewLock(ctx, a.Workspace, o.Source, o.Name)
 	if err != nil {
 		return err
 	}
 	if o.File == "-" {
-		_, err := a.Out.Write(content)
+		_, err := a.Out.Write(lock.Content)
 		return err
 	}
-	if err := project.ReplaceFile(o.File, string(content)); err != nil {
+	if err := project.ReplaceFile(o.File, string(lock.Content)); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", o.File).Because(err)
 	}
-	result := LockResult{o.File, facts.Name, len(rules.Known(facts.Facts)), facts.Unread}
+	result := LockResult{o.File, lock.Name, lock.Facts, lock.Unread}
 	return a.Show(result, func(out io.Writer) {
 		_, _ = fmt.Fprintf(
 			out,

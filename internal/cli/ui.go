@@ -242,3 +242,10 @@ func (ui *UI) ShowNotes(notes []project.Note) {
 		}
 	}
 }
+
+// quiet returns the UI without the results of commands, so that those of the current one stay alone.
+func (ui *UI) quiet() *UI {
+	silent := *ui
+	silent.Out, silent.Quiet, silent.Format = ui.Err, true, Text
+	return &silent
+}

@@ -99,6 +99,20 @@ func (c *Comparison) Run(ctx context.Context, mode string) (parity.Report, strin
 	return r, used, nil
 }
 
+// Explain returns a fact on both sides, and its rule.
+func (c *Comparison) Explain(ctx context.Context, key string) (f parity.Finding, rule parity.Rule, err error) {
+	rule, known := c.Rules.Find(key)
+	if !known {
+		return f, rule, problem.New(problem.Usage, "there is no rule for %q", key).Do("See pawskind diff --all for the facts")
+	}
+	here, _, err := OwnFacts(ctx, c.workspace, "")
+	if err != nil {
+		return f, rule, err
+	}
+	c.Target.Align(here)
+	return parity.Explain(here, &c.Target, rule), rule, nil
+}
+
 func behaviourNotes(target parity.Facts, missing []string) []string {
 	if len(target.Behaviour) == 0 {
 		return []string{"The target's description has no measured behaviour. Run drills there, then pawskind parity lock"}

@@ -1,10 +1,13 @@
 package comparison
 
 import (
+	"bytes"
+	"context"
 	"strconv"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -40,4 +43,56 @@ func specChange(f parity.Finding) project.Change {
 		change.Value, change.Plain = strings.TrimRight(f.Target.Value, "ms"), true
 	}
 	return change
+}
+
+// fix sets the target's values in pawskind.yaml and applies them. It returns false if there is nothing to fix.
+func (d Diff) fix(ctx context.Context, r Result, onlyCritical bool) (bool, error) {
+	changes, restarting := Fixes(r.Findings, onlyCritical)
+	if len(changes) == 0 {
+		d.User.Note("No difference can be fixed here")
+		return false, nil
+	}
+	before, after, err := d.Config.Edit(changes)
+	if err != nil {
+		return false, err
+	}
+	d.User.ShowChange(before, after)
+	if len(restarting) > 0 {
+		d.User.Note("This restarts the servers one after another, because of %s", strings.Join(restarting, ", "))
+	}
+	if !d.User.Confirm("Change " + project.File + " and apply it?") {
+		return false, problem.New(problem.Interrupted, "nothing was changed")
+	}
+	if err := d.Config.Rewrite(after); err != nil {
+		return false, err
+	}
+	return true, d.applyIfRunning(ctx)
+}
+
+// follow makes the operator repeat the comparison: it sets spec.parity in pawskind.yaml, and the place of the
+// target's description if its name does not lead to it.
+func (d Diff) follow(ctx context.Context, c *Comparison) error {
+	changes := []project.Change{{Path: []string{"spec", "parity", "target"}, Value: c.Target.Name}}
+	if !FindsTarget(d.Config, c.Target.Name) {
+		changes = append(changes, project.Change{Path: []string{"parity", "targets", c.Target.Name}, Value: c.Location})
+	}
+	before, after, err := d.Config.Edit(changes)
+	if err != nil {
+		return err
+	}
+	if !bytes.Equal(before, after) {
+		if err := d.Config.Rewrite(after); err != nil {
+			return err
+		}
+		d.User.Done("Wrote spec.parity to %s", project.File)
+	}
+	return d.applyIfRunning(ctx)
+}
+
+// applyIfRunning applies a changed pawskind.yaml to the running stack.
+func (d Diff) applyIfRunning(ctx context.Context) error {
+	if running, _ := d.IsRunning(ctx); !running {
+		return nil
+	}
+	return d.Apply(ctx)
 }
