@@ -7,10 +7,11 @@ import (
 
 	"github.com/paws360/pawskind/internal/cli"
 	"github.com/paws360/pawskind/internal/drill"
+	"github.com/paws360/pawskind/internal/drill/runner"
 )
 
 func (r *root) drill() *cobra.Command {
-	var o cli.DrillOptions
+	var o runner.Options
 	var names []string
 	for _, s := range drill.Scenarios() {
 		names = append(names, s.Name)

@@ -17,14 +17,7 @@ type FailoverResult struct {
 
 // DoctorFailover sends requests to the published apps while it moves the PostgreSQL leader and the Redis master.
 func (a *App) DoctorFailover(ctx context.Context) error {
-	if _, err := a.Desired(ctx); err != nil { // has the host ports
-		return err
-	}
-	client, env, err := a.OwnEnvironment(ctx)
-	if err != nil {
-		return err
-	}
-	test, err := doctor.NewFailover(client, env, a.Addresses(env))
+	test, err := doctor.NewFailover(ctx, a.Workspace)
 	if err != nil {
 		return err
 	}
@@ -45,15 +38,7 @@ func (a *App) DoctorFailover(ctx context.Context) error {
 	if err := a.Show(result, func(out io.Writer) { a.printFailover(out, result.Apps) }); err != nil {
 		return err
 	}
-	for i, v := range result.Apps {
-		switch {
-		case visitors[i].Broken != "":
-			return problem.New(problem.AppNotStarted, "%s fails without a failover, too", v.Name).Do("Run pawskind doctor")
-		case !v.Recovered:
-			return problem.New(problem.AppNotStarted, "%s did not recover from the failover", v.Name)
-		}
-	}
-	return nil
+	return doctor.JudgeVisitors(visitors)
 }
 
 func (ui *UI) printFailover(out io.Writer, list []visit.Verdict) {

@@ -8,22 +8,9 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/drill/report"
 	"github.com/paws360/pawskind/internal/drill/runner"
-	"github.com/paws360/pawskind/internal/local/appimages"
-	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/project"
 )
-
-// DrillOptions control a drill.
-type DrillOptions struct {
-	Scenario string
-	Runs     int
-	Writers  int
-	// Folder is where the reports are written, as HTML, JSON and CSV.
-	Folder string
-}
 
 // DrillList lists the scenarios.
 func (a *App) DrillList() error {
@@ -45,57 +32,20 @@ func (a *App) DrillList() error {
 }
 
 // Drill injects a fault while clients write, and reports lost writes and recovery times.
-func (a *App) Drill(ctx context.Context, o DrillOptions) error {
-	scenario, known := drill.FindScenario(o.Scenario)
-	if !known {
-		return problem.New(problem.NoScenario, "there is no scenario %q", o.Scenario)
-	}
-	if err := a.FollowName(ctx); err != nil { // before the lock, which belongs to a project
+func (a *App) Drill(ctx context.Context, o runner.Options) error {
+	outcome, err := runner.Drill(ctx, a.Workspace, a.UI, o)
+	if err != nil || outcome == nil {
 		return err
 	}
-	// The results of two simultaneous drills would include each other's faults.
-	unlock, err := a.Config.Lock()
-	if err != nil {
+	result := outcome.Result
+	if err := a.Show(result, func(out io.Writer) { a.printDrill(out, result, outcome.Files) }); err != nil {
 		return err
 	}
-	defer unlock()
-	client, env, err := a.OwnEnvironment(ctx)
-	if err == nil {
-		err = a.CheckDatabasePorts(ctx, client)
-	}
-	if err != nil {
-		return err
-	}
-	if !a.Confirm(
-		fmt.Sprintf("This will run %d drills on %s/%s: %s. Continue?", o.Runs, env.Namespace, env.Name, scenario.Title),
-	) {
-		return problem.New(problem.Interrupted, "nothing was done")
-	}
-	image, err := withImages(a, func(all appimages.All) (string, error) { return all.ProvideToolbox(ctx) })
-	if err != nil {
-		return err
-	}
-	result, _, failed := progress.During(a, func(p *progress.Progress) (drill.Result, error) {
-		project := runner.Project{
-			Workspace: a.Workspace, Progress: p, Client: client, Env: env, Image: image, Writers: o.Writers,
-		}
-		return project.Run(ctx, scenario, o.Runs, func(run drill.JudgedRun) {
-			p.Clear()
-			a.Note("%s", oneRun(run))
-		})
-	})
-	if len(result.Runs) == 0 {
-		return failed
-	}
-	files, err := report.Save(o.Folder, result)
-	if err != nil {
-		return err
-	}
-	if err := a.Show(result, func(out io.Writer) { a.printDrill(out, result, files) }); err != nil {
-		return err
-	}
-	return errors.Join(failed, result.Problem())
+	return errors.Join(outcome.Failed, result.Problem())
 }
+
+// ShowRun prints a run of a drill as a line.
+func (ui *UI) ShowRun(run drill.JudgedRun) { ui.Note("%s", oneRun(run)) }
 
 func oneRun(run drill.JudgedRun) string {
 	line := fmt.Sprintf("run %d: %s (%s)", run.Number, run.Judgement.Verdict, run.Target)

@@ -35,7 +35,7 @@ func TestContractsOfTheLifecycle(t *testing.T) {
 	t.Run("restore", contract("restore", "pawskind restore -o json", keep.Restored{
 		From: "saved", Time: time.Unix(1, 0).UTC(), PostgresRows: &rows, EtcdKeys: &keys, Kept: "before", Seconds: 7,
 	}))
-	t.Run("cleanup", contract("cleanup", "pawskind cleanup -o json", CleanupResult{
+	t.Run("cleanup", contract("cleanup", "pawskind cleanup -o json", cleanup.Result{
 		Items: []cleanup.Item{{Owner: "data", What: "data of the cluster shop", Bytes: 1, Command: "pawskind reset"}},
 	}))
 	t.Run("resume", contract("resume", "pawskind resume -o json", pause.Resumed{
@@ -111,7 +111,7 @@ func TestCleanup_FailsWithoutAnEngine(t *testing.T) {
 
 func TestPrintCleanup(t *testing.T) {
 	var out bytes.Buffer
-	appIn(t, &UI{Symbols: true}).printCleanup(&out, CleanupResult{FreeBytes: 3 << 30, Items: []cleanup.Item{
+	appIn(t, &UI{Symbols: true}).printCleanup(&out, cleanup.Result{FreeBytes: 3 << 30, Items: []cleanup.Item{
 		{Owner: "images", What: "2 images of earlier versions", Bytes: 500 << 20, Removable: true},
 		{Owner: "snapshots", What: "snapshot before", Bytes: 744 << 20, Command: "pawskind snapshot delete before"},
 	}})

@@ -70,24 +70,15 @@ func (a *App) SecretsShow(name string) error {
 	if a.Format != Text {
 		return problem.New(problem.Usage, "secrets show prints only the value and has no -o")
 	}
-	if err := generate.Protect(a.Config, a.Note); err != nil {
-		return err
-	}
-	values, err := secrets.Read(a.Config.SecretsFile())
+	secret, err := generate.Value(a.Config, a.Note, name)
 	if err != nil {
 		return err
-	}
-	if values[name] == "" {
-		if slices.Contains(naming.RequiredKeys(), name) {
-			return problem.New(problem.SecretMissing, "Missing secret: %s. Run: make local-gen-secrets", name)
-		}
-		return problem.New(problem.SecretUnknown, "%s has no %s", project.Relative(a.Config.SecretsFile()), name)
 	}
 	if out, ok := a.Out.(*os.File); ok && isTerminal(out) &&
 		!a.Confirm("This will show "+name+" on the screen. Continue?") {
 		return problem.New(problem.Interrupted, "nothing was shown")
 	}
-	_, err = fmt.Fprintln(a.Out, values[name])
+	_, err = fmt.Fprintln(a.Out, secret)
 	return err
 }
 

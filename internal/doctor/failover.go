@@ -41,11 +41,16 @@ type Failover struct {
 	moves    []move
 }
 
-// NewFailover returns the test for the apps with these addresses, or an error if it could show nothing.
-func NewFailover(
-	client *install.Client, env *v1alpha1.PawsEnvironment, addresses []workspace.Address,
-) (*Failover, error) {
-	f := &Failover{Client: client, Env: env, visitors: visitorsOf(env, addresses), moves: possibleMoves(env)}
+// NewFailover returns the test for the published apps of a project, or an error if it could show nothing.
+func NewFailover(ctx context.Context, w *workspace.Workspace) (*Failover, error) {
+	if _, err := w.Desired(ctx); err != nil { // has the host ports
+		return nil, err
+	}
+	client, env, err := w.OwnEnvironment(ctx)
+	if err != nil {
+		return nil, err
+	}
+	f := &Failover{Client: client, Env: env, visitors: visitorsOf(env, w.Addresses(env)), moves: possibleMoves(env)}
 	if len(f.visitors) == 0 {
 		return nil, errNoVisitors()
 	}
@@ -81,6 +86,19 @@ func (f *Failover) Run(ctx context.Context) ([]*visit.Visitor, error) {
 	stop()
 	<-done
 	return f.visitors, nil
+}
+
+// JudgeVisitors returns the problem of the first app that has not survived the test, or nil.
+func JudgeVisitors(visitors []*visit.Visitor) error {
+	for _, v := range visitors {
+		switch {
+		case v.Broken != "":
+			return problem.New(problem.AppNotStarted, "%s fails without a failover, too", v.Name).Do("Run pawskind doctor")
+		case !v.Verdict().Recovered:
+			return problem.New(problem.AppNotStarted, "%s did not recover from the failover", v.Name)
+		}
+	}
+	return nil
 }
 
 // awaitApps waits until the apps answer, and leaves out those that do not speak HTTP.
