@@ -17,9 +17,9 @@ func BenchmarkOpen(b *testing.B) {
 	}
 	w.git("init", "-q")
 	w.git("add", "-A")
-	later := func() time.Time { return time.Now().Add(time.Hour) }
+	time.Sleep(minStableAge)
 	for b.Loop() {
-		c, err := open(b.Context(), w.root, w.folder(), w.facts, later)
+		c, err := Open(b.Context(), w.root, w.folder(), w.facts)
 		require.NoError(b, err)
 		require.NoError(b, c.Close())
 	}

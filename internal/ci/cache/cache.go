@@ -12,9 +12,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/artifacts"
@@ -23,60 +22,41 @@ import (
 
 // Cache is the cache of a repository, opened for one run.
 type Cache struct {
+	store
 	root   string
 	facts  Facts
-	store  *store
-	hasher *hasher
 	pepper []byte
 	// The state of the repository and the machine when the cache was opened.
-	files   *listing
-	commit  string
-	tools   *tools
-	machine string
+	files  listing
+	commit string
+	tools  *tools
 }
 
 // Open reads the state of the repository at root. Call it before the run copies the files:
 // otherwise results of newer content could be cached for the older one.
 func Open(ctx context.Context, root, folder string, facts Facts) (*Cache, error) {
-	return open(ctx, root, folder, facts, time.Now)
-}
-
-func open(ctx context.Context, root, folder string, facts Facts, now func() time.Time) (*Cache, error) {
-	c := &Cache{root: root, facts: facts, store: &store{folder: folder, now: now}}
-	c.hasher = newHasher(c.stats(), now)
-	c.store.hasher = c.hasher
+	c := &Cache{store: store{folder, newHasher(filepath.Join(folder, "files.json"), time.Now)}, root: root, facts: facts}
 	for _, name := range []string{"entries", "latest", "new"} {
 		if err := os.MkdirAll(filepath.Join(folder, name), 0o700); err != nil {
 			return nil, fmt.Errorf("open the cache in %s: %w", folder, err)
 		}
 	}
-	var group errgroup.Group
-	group.Go(func() (err error) {
-		if c.files, err = list(ctx, root); err == nil {
-			c.files.sums, err = c.hasher.contents(root, c.files.stamps)
-		}
-		return err
-	})
-	group.Go(func() (err error) {
+	var group sync.WaitGroup
+	group.Go(func() { c.commit = commit(ctx, root) })
+	group.Go(func() { c.tools = findTools(ctx, facts, root, c.hasher) })
+	var err error
+	if c.files, err = list(ctx, root, ""); err == nil {
+		err = c.files.hash(root, c.hasher)
+	}
+	if err == nil {
 		c.pepper, err = pepper(filepath.Join(folder, "pepper"))
-		return err
-	})
-	group.Go(func() error {
-		c.commit = commit(ctx, root)
-		return nil
-	})
-	group.Go(func() error {
-		c.tools = findTools(ctx, facts, root)
-		c.machine = machine(c.hasher)
-		return nil
-	})
-	if err := group.Wait(); err != nil {
+	}
+	group.Wait()
+	if err != nil {
 		return nil, fmt.Errorf("inspect %s: %w", root, err)
 	}
 	return c, ctx.Err()
 }
-
-func (c *Cache) stats() string { return filepath.Join(c.store.folder, "files.json") }
 
 // Limits for the entries that Close keeps.
 const (
@@ -84,14 +64,14 @@ const (
 	KeepBytes = 4 << 30
 )
 
-// Close saves the digests of the repository's files for the next run, and removes old entries.
+// Close removes old entries, and saves the digests of the repository's files for the next run.
 func (c *Cache) Close() error {
-	err := c.hasher.save(c.stats(), func(name string) bool {
-		relative, err := filepath.Rel(c.root, name)
-		_, listed := c.files.stamps[filepath.ToSlash(relative)]
-		return err == nil && listed || name == self()
+	c.prune(KeepFor, KeepBytes)
+	return c.hasher.save(func(name string) bool {
+		relative, _ := filepath.Rel(c.root, name)
+		_, listed := c.files[filepath.ToSlash(relative)]
+		return listed || name == self()
 	})
-	return errors.Join(err, c.store.prune(KeepFor, KeepBytes))
 }
 
 // pepper returns the secret key of this cache and creates it if there is none.
@@ -112,33 +92,28 @@ func pepper(file string) ([]byte, error) {
 }
 
 // Leg returns the cache entry for a leg with the given results of its needs.
-func (c *Cache) Leg(
-	ctx context.Context, plan *ci.Plan, job ci.Job, needs map[string]ci.JobResult, folder *artifacts.Run,
-) (*Leg, error) {
-	key, err := c.key(ctx, plan, job, needs, folder)
+func (c *Cache) Leg(ctx context.Context, job ci.Job, needs map[string]ci.JobResult, run *artifacts.Run) (*Leg, error) {
+	results, err := c.results(needs, run)
 	if err != nil {
 		return nil, fmt.Errorf("determine the inputs of %s: %w", job.Key, err)
 	}
-	return &Leg{cache: c, plan: plan, job: job, folder: folder, key: key}, nil
+	return &Leg{c, job, run, c.key(ctx, job, results), c.pointer(c.facts.Plan.File, job.Key)}, nil
 }
 
 // Leg is the cache entry of one leg with its current inputs. The entry may not exist yet.
 type Leg struct {
-	cache  *Cache
-	plan   *ci.Plan
-	job    ci.Job
-	folder *artifacts.Run
-	key    string
+	cache        *Cache
+	job          ci.Job
+	run          *artifacts.Run
+	key, pointer string
 }
 
 // Restore returns the cached result for the current inputs.
-func (l *Leg) Restore(log string) (ci.JobResult, bool) {
-	return l.cache.store.restore(l.key, l.folder, log)
-}
+func (l *Leg) Restore(log string) (ci.JobResult, bool) { return l.cache.restore(l.key, l.run, log) }
 
 // RestoreLatest returns the leg's newest successful result, whatever its inputs were.
 func (l *Leg) RestoreLatest(log string) (ci.JobResult, bool) {
-	return l.cache.store.restore(l.cache.store.latest(l.plan.File, l.job.Key), l.folder, log)
+	return l.cache.restore(keyIn(l.pointer), l.run, log)
 }
 
 // errChanged means that the inputs changed during the run, so the result belongs to no known
@@ -151,17 +126,16 @@ func (l *Leg) Save(result ci.JobResult) error {
 	if result.Conclusion != ci.Success {
 		return nil
 	}
-	now, err := list(context.Background(), l.cache.root)
+	c, ctx, reads := l.cache, context.Background(), Reads(l.job)
+	now, err := list(ctx, c.root, "")
 	if err != nil {
 		return err
 	}
-	reads := Reads(l.job)
-	if now.stamp(reads) != l.cache.files.stamp(reads) {
+	if now.stamp(reads) != c.files.stamp(reads) || readsCommit(l.job) && commit(ctx, c.root) != c.commit {
 		return errChanged
 	}
-	if readsCommit(l.job) && commit(context.Background(), l.cache.root) != l.cache.commit {
-		return errChanged
+	if err := c.put(l.key, result, l.run); err != nil {
+		return fmt.Errorf("store the result of %s: %w", result.Key, err)
 	}
-	e := entry{Format: format, Key: l.key, Run: l.folder.ID, Saved: l.cache.store.now(), Result: result}
-	return l.cache.store.put(e, l.plan.File, l.folder)
+	return tree.Replace(l.pointer, []byte(l.key), 0o600)
 }

@@ -187,7 +187,7 @@ func TestSave_RefusesInputsChangedDuringTheRun(t *testing.T) {
 	log := folder.Log("lint")
 	require.NoError(t, os.WriteFile(filepath.Join(folder.Folder, log), nil, 0o644))
 	keep := func() error {
-		leg, err := c.Leg(t.Context(), w.plan, *w.job("lint"), nil, folder)
+		leg, err := c.Leg(t.Context(), *w.job("lint"), nil, folder)
 		require.NoError(t, err)
 		return leg.Save(ci.JobResult{Key: "lint", Conclusion: ci.Success, Log: log})
 	}
@@ -220,12 +220,12 @@ func TestRestore_DiscardsDamagedEntries(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
 			w.ran()
-			s := &store{folder: w.folder(), now: time.Now}
-			apply(t, s.entryFolder(s.latest(w.plan.File, "lint")))
+			s := &store{folder: w.folder()}
+			apply(t, s.entryFolder(keyIn(s.pointer(w.plan.File, "lint"))))
 			c := w.open()
 			folder, err := w.runs.Begin("ci.yml")
 			require.NoError(t, err)
-			leg, err := c.Leg(t.Context(), w.plan, *w.job("lint"), nil, folder)
+			leg, err := c.Leg(t.Context(), *w.job("lint"), nil, folder)
 			require.NoError(t, err)
 			_, found := leg.Restore(folder.Log("lint"))
 			require.False(t, found)
@@ -278,7 +278,7 @@ func TestRestoreLatest_IgnoresChanges(t *testing.T) {
 	w.write("src/a.go", "package other")
 	folder, err := w.runs.Begin("ci.yml")
 	require.NoError(t, err)
-	leg, err := w.open().Leg(t.Context(), w.plan, *w.job("lint"), nil, folder)
+	leg, err := w.open().Leg(t.Context(), *w.job("lint"), nil, folder)
 	require.NoError(t, err)
 	_, found := leg.Restore(folder.Log("lint"))
 	require.False(t, found)
@@ -288,25 +288,29 @@ func TestRestoreLatest_IgnoresChanges(t *testing.T) {
 }
 
 // A restored result has nil outputs where the original has an empty map.
-func TestResultsOf_TreatsNilAndEmptyOutputsAlike(t *testing.T) {
-	empty := resultsOf(map[string]ci.JobResult{"a": {Conclusion: ci.Success, Outputs: map[string]string{}}})
-	require.Equal(t, empty, resultsOf(map[string]ci.JobResult{"a": {Conclusion: ci.Success}}))
+func TestResults_TreatsNilAndEmptyOutputsAlike(t *testing.T) {
+	of := func(outputs map[string]string) string {
+		sum, err := new(Cache).results(map[string]ci.JobResult{"a": {Conclusion: ci.Success, Outputs: outputs}}, nil)
+		require.NoError(t, err)
+		return sum
+	}
+	require.Equal(t, of(map[string]string{}), of(nil))
 }
 
 func TestPrune(t *testing.T) {
 	w := newWorld(t)
 	w.ran()
-	s := &store{folder: w.folder(), now: time.Now}
+	s := &store{folder: w.folder()}
 	for i, key := range []string{"all", "lint", "build", "deploy"} {
 		at := time.Now().Add(time.Duration(i-10) * time.Hour)
-		require.NoError(t, os.Chtimes(s.entryFolder(s.latest(w.plan.File, key)), at, at))
+		require.NoError(t, os.Chtimes(s.entryFolder(keyIn(s.pointer(w.plan.File, key))), at, at))
 	}
-	require.NoError(t, s.prune(9*time.Hour+30*time.Minute, KeepBytes))
+	s.prune(9*time.Hour+30*time.Minute, KeepBytes)
 	require.Equal(t, "all", w.ran(), "old entries are removed, except those used recently")
-	one := tree.Size(s.entryFolder(s.latest(w.plan.File, "build")))
+	one := tree.Size(s.entryFolder(keyIn(s.pointer(w.plan.File, "build"))))
 	at := time.Now().Add(time.Hour)
-	require.NoError(t, os.Chtimes(s.entryFolder(s.latest(w.plan.File, "build")), at, at))
-	require.NoError(t, s.prune(KeepFor, one+one/2))
+	require.NoError(t, os.Chtimes(s.entryFolder(keyIn(s.pointer(w.plan.File, "build"))), at, at))
+	s.prune(KeepFor, one+one/2)
 	require.Equal(t, "all lint deploy", w.ran(), "the most recently used entry stays")
 	left, err := os.ReadDir(filepath.Join(s.folder, "new"))
 	require.NoError(t, err)

@@ -9,13 +9,9 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"path/filepath"
-	"runtime"
 	"sync"
 	"syscall"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/paws360/pawskind/internal/ci/tree"
 )
@@ -42,11 +38,13 @@ const minStableAge = 2 * time.Second
 
 // hasher returns digests of files and remembers them by the files' stamps.
 type hasher struct {
-	now func() time.Time
+	file string
+	now  func() time.Time
 
 	mu    sync.Mutex
 	known map[string]known
-	dirty bool
+	// loaded is what file had at the start.
+	loaded map[string]known
 }
 
 type known struct {
@@ -57,35 +55,43 @@ type known struct {
 // newHasher returns a hasher with the digests that an earlier one saved in file. It ignores an
 // unreadable file.
 func newHasher(file string, now func() time.Time) *hasher {
-	h := &hasher{now: now, known: map[string]known{}}
+	h := &hasher{file: file, now: now, known: map[string]known{}}
 	if content, err := os.ReadFile(file); err == nil && json.Unmarshal(content, &h.known) != nil {
 		h.known = map[string]known{}
 	}
+	h.loaded = maps.Clone(h.known)
 	return h
 }
 
 // save writes the digests of the files for which keep returns true.
-func (h *hasher) save(file string, keep func(string) bool) error {
+func (h *hasher) save(keep func(string) bool) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	before := len(h.known)
 	maps.DeleteFunc(h.known, func(name string, _ known) bool { return !keep(name) })
-	if !h.dirty && len(h.known) == before {
+	if maps.Equal(h.known, h.loaded) {
 		return nil
 	}
-	content, err := json.Marshal(h.known)
-	if err == nil {
-		err = tree.Replace(file, content, 0o600)
-	}
-	if err != nil {
-		return fmt.Errorf("write the digests of files: %w", err)
-	}
-	h.dirty = false
-	return nil
+	content, _ := json.Marshal(h.known) // it has only texts and numbers
+	return tree.Replace(h.file, content, 0o600)
 }
 
-// content returns a digest of the file's content or, for a symbolic link, of its target.
+// content returns a digest of the file's mode and content or, for a symbolic link, of its target.
 func (h *hasher) content(name string, s stamp) (string, error) {
+	return h.sum(name, s, h.now().Add(-minStableAge).UnixNano() > max(s.Modified, s.Changed))
+}
+
+// artifact is content for a file of a run. These files are replaced and never modified in place, so their stamps are
+// valid immediately.
+func (h *hasher) artifact(name string) (string, error) {
+	info, err := os.Lstat(name)
+	if err != nil {
+		return "", err
+	}
+	return h.sum(name, stampOf(info), true)
+}
+
+// sum reads a file unless its digest is known. It remembers the digest if the stamp is stable.
+func (h *hasher) sum(name string, s stamp, stable bool) (string, error) {
 	if s.Mode&fs.ModeSymlink != 0 {
 		to, err := os.Readlink(name)
 		return digest("link", to), err
@@ -93,36 +99,15 @@ func (h *hasher) content(name string, s stamp) (string, error) {
 	h.mu.Lock()
 	k := h.known[name]
 	h.mu.Unlock()
-	if k.Sum != "" && k.Stamp == s {
-		return k.Sum, nil
+	var err error
+	if k.Sum == "" || k.Stamp != s {
+		if k.Sum, err = fileSum(name); err == nil && stable {
+			h.mu.Lock()
+			h.known[name] = known{s, k.Sum}
+			h.mu.Unlock()
+		}
 	}
-	before := h.now()
-	sum, err := fileSum(name)
-	if err != nil {
-		return "", err
-	}
-	if before.Add(-minStableAge).UnixNano() > max(s.Modified, s.Changed) {
-		h.mu.Lock()
-		h.known[name], h.dirty = known{s, sum}, true
-		h.mu.Unlock()
-	}
-	return sum, nil
-}
-
-// hashArtifact returns and remembers the digest of an artifact's file. These files are replaced and
-// never modified in place, so their stamps are valid immediately.
-func (h *hasher) hashArtifact(name string) (string, error) {
-	info, err := os.Lstat(name)
-	if err != nil {
-		return "", err
-	}
-	sum, err := fileSum(name)
-	if err == nil {
-		h.mu.Lock()
-		h.known[name] = known{stampOf(info), sum}
-		h.mu.Unlock()
-	}
-	return sum, err
+	return s.Mode.String() + " " + k.Sum, err
 }
 
 func fileSum(name string) (string, error) {
@@ -132,31 +117,8 @@ func fileSum(name string) (string, error) {
 	}
 	defer func() { _ = file.Close() }()
 	hash := sha256.New()
-	if _, err := io.Copy(hash, file); err != nil {
-		return "", err
-	}
-	return hex.EncodeToString(hash.Sum(nil)), nil
-}
-
-// contents returns the digests of many files by name.
-func (h *hasher) contents(root string, stamps map[string]stamp) (map[string]string, error) {
-	sums := make(map[string]string, len(stamps))
-	var mu sync.Mutex
-	var group errgroup.Group
-	group.SetLimit(2 * runtime.NumCPU())
-	for name, s := range stamps {
-		group.Go(func() error {
-			sum, err := h.content(filepath.Join(root, name), s)
-			if err != nil {
-				return fmt.Errorf("read %s: %w", name, err)
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			sums[name] = sum
-			return nil
-		})
-	}
-	return sums, group.Wait()
+	_, err = io.Copy(hash, file)
+	return hex.EncodeToString(hash.Sum(nil)), err
 }
 
 // digest returns a digest of several texts. The texts "ab", "c" and "a", "bc" have different

@@ -15,8 +15,10 @@ import (
 	"github.com/paws360/pawskind/internal/ci/artifacts"
 )
 
-// Facts are the inputs of a leg's result besides the repository, the plan and this machine.
+// Facts are the inputs of a leg's result besides the leg itself, the repository and this machine.
 type Facts struct {
+	// Plan has the workflow's file, name and event.
+	Plan *ci.Plan
 	// Version is the version of pawskind.
 	Version string
 	// Runner is where jobs run: host or container. Services is where services run: environment or
@@ -45,53 +47,47 @@ type Facts struct {
 
 // key returns a digest of everything that can change the result of a leg. The digest is keyed: from
 // a plain one, a short secret could be found by trying all values.
-func (c *Cache) key(
-	ctx context.Context, plan *ci.Plan, job ci.Job, needs map[string]ci.JobResult, folder *artifacts.Run,
-) (string, error) {
-	uploaded, err := c.uploaded(ctx, needs, folder)
-	if err != nil {
-		return "", err
+func (c *Cache) key(ctx context.Context, job ci.Job, results string) string {
+	f := c.facts
+	job.Line = 0 // other lines of the file do not affect the job
+	inputs := []string{
+		f.Plan.File, f.Plan.Name, f.Plan.Event, canonical(f.Event), canonical(job), job.Definition, results,
+		c.files.content(Reads(job)), canonical(job.SecretsFrom(f.Secrets)),
+		f.Version, f.Runner, canonical(f.Env), c.tools.common, c.tools.named(job.Definition),
 	}
-	f, commit, servers, definition := c.facts, "", "", job.Definition
 	if readsCommit(job) {
-		commit = c.commit
+		inputs = append(inputs, c.commit)
 	}
 	if len(job.Services) > 0 {
-		servers = digest(f.Services, f.Servers)
+		inputs = append(inputs, f.Services, f.Servers)
 	}
-	images := []string{}
 	for _, name := range f.images(job) {
-		images = append(images, name, f.Image(ctx, name))
+		inputs = append(inputs, name, f.Image(ctx, name))
 	}
-	job.Line = 0 // other lines of the file do not affect the job
 	mac := hmac.New(sha256.New, c.pepper)
-	_, _ = mac.Write([]byte(digest(
-		plan.File, plan.Name, canonical(job), definition, plan.Event, canonical(f.Event),
-		c.files.content(Reads(job)), commit, canonical(job.SecretsFrom(f.Secrets)), resultsOf(needs), uploaded,
-		f.Version, f.Runner, canonical(f.Env), servers, digest(images...),
-		c.tools.versions, c.tools.system, c.tools.named(definition), c.machine,
-	)))
-	return hex.EncodeToString(mac.Sum(nil)), nil
+	_, _ = mac.Write([]byte(digest(inputs...)))
+	return hex.EncodeToString(mac.Sum(nil))
 }
 
-// uploaded returns a digest of all artifacts that the leg's needs uploaded.
-func (c *Cache) uploaded(ctx context.Context, needs map[string]ci.JobResult, folder *artifacts.Run) (string, error) {
-	var names, texts []string
-	for _, n := range needs {
-		names = append(names, n.Artifacts...)
-	}
-	slices.Sort(names)
-	for _, name := range slices.Compact(names) {
-		if err := ctx.Err(); err != nil {
-			return "", err
-		}
-		files, err := readFolder(filepath.Join(folder.Artifacts(), name), c.hasher)
+// results returns a digest of what a leg can read of its direct and indirect needs: results, outputs and artifacts.
+func (c *Cache) results(needs map[string]ci.JobResult, run *artifacts.Run) (string, error) {
+	texts := map[string]string{}
+	for key, n := range needs {
+		files, err := artifactFiles(run, n.Artifacts)
 		if err != nil {
 			return "", err
 		}
-		texts = append(texts, name, canonical(files))
+		sums := map[string]string{}
+		for _, name := range files {
+			if sums[name], err = c.hasher.artifact(filepath.Join(run.Folder, name)); err != nil {
+				return "", err
+			}
+		}
+		// %q prints nil outputs, which a cached result has, like the empty ones of the original.
+		names := slices.Sorted(slices.Values(n.Artifacts))
+		texts[key] = fmt.Sprintf("%s %t %q %q %q", n.Conclusion, n.ContinueOnError, n.Outputs, names, sums)
 	}
-	return digest(texts...), nil
+	return digest(canonical(texts)), nil
 }
 
 // canonical returns a value as JSON with sorted keys, so that equal values give equal text. Values
@@ -102,20 +98,6 @@ func canonical(value any) string {
 		return fmt.Sprint(value)
 	}
 	return string(content)
-}
-
-// resultsOf covers what the leg can read of its direct and indirect needs.
-func resultsOf(needs map[string]ci.JobResult) string {
-	type need struct {
-		Conclusion      ci.Conclusion
-		ContinueOnError bool
-		Outputs         map[string]string `json:",omitempty"` // nil in a cached result, empty in the original
-	}
-	seen := map[string]need{}
-	for key, n := range needs {
-		seen[key] = need{n.Conclusion, n.ContinueOnError, n.Outputs}
-	}
-	return canonical(seen)
 }
 
 var readsGit = regexp.MustCompile(
@@ -137,6 +119,8 @@ func (f Facts) images(job ci.Job) []string {
 	var names []string
 	if job.Container != "" {
 		names = append(names, job.Container)
+	} else if f.Runner == "container" {
+		names = append(names, f.DefaultImage)
 	}
 	for _, s := range job.Services {
 		names = append(names, s.Image)
@@ -144,9 +128,5 @@ func (f Facts) images(job ci.Job) []string {
 	for _, found := range usedImages.FindAllStringSubmatch(job.Definition, -1) {
 		names = append(names, found[1])
 	}
-	if job.Container == "" && f.Runner == "container" {
-		names = append(names, f.DefaultImage)
-	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return names
 }

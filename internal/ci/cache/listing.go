@@ -9,75 +9,74 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/paws360/pawskind/internal/ci/tree"
 )
 
 // listing has the files that jobs can read, at one moment: tracked files, and untracked files that
 // git does not ignore.
-type listing struct {
-	root   string
-	stamps map[string]stamp
-	sums   map[string]string
-}
+type listing map[string]*known
 
-// list returns the files of the repository at root without reading them.
-func list(ctx context.Context, root string) (*listing, error) {
-	t := &listing{root: root, stamps: map[string]stamp{}}
-	return t, t.add(ctx, "")
-}
-
-// add lists the repository in folder and the repositories nested in it.
-func (t *listing) add(ctx context.Context, folder string) error {
-	names, err := tree.List(ctx, filepath.Join(t.root, folder))
-	if err != nil {
-		return err
-	}
+// list returns the files of the repository in a folder of root and of those nested in it, without reading them.
+func list(ctx context.Context, root, folder string) (listing, error) {
+	names, err := tree.List(ctx, filepath.Join(root, folder))
+	files := listing{}
 	for _, name := range names {
 		name = path.Join(folder, name)
-		if name == ".local" || strings.HasPrefix(name, ".local/") { // written by pawskind, even if git does not ignore it
-			continue
-		}
-		info, err := os.Lstat(filepath.Join(t.root, name))
-		switch {
-		case errors.Is(err, fs.ErrNotExist):
-			continue // deleted but still in git's index
+		switch info, err := os.Lstat(filepath.Join(root, name)); {
+		case name == ".local" || strings.HasPrefix(name, ".local/"): // written by pawskind, even if git does not ignore it
+		case errors.Is(err, fs.ErrNotExist): // deleted but still in git's index
 		case err != nil:
-			return fmt.Errorf("inspect %s: %w", name, err)
-		case info.IsDir(): // a nested repository, or the empty folder of a submodule
-			if _, err := os.Lstat(filepath.Join(t.root, name, ".git")); err == nil {
-				if err := t.add(ctx, name); err != nil {
-					return err
+			return nil, fmt.Errorf("inspect %s: %w", name, err)
+		case !info.IsDir():
+			files[name] = &known{Stamp: stampOf(info)}
+		default: // a nested repository, or the empty folder of a submodule
+			if _, err := os.Lstat(filepath.Join(root, name, ".git")); err == nil {
+				nested, err := list(ctx, root, name)
+				if err != nil {
+					return nil, err
 				}
+				maps.Copy(files, nested)
 			}
-			continue
 		}
-		t.stamps[name] = stampOf(info)
 	}
-	return nil
+	return files, err
+}
+
+// hash adds the digests of the files.
+func (l listing) hash(root string, h *hasher) error {
+	var group errgroup.Group
+	group.SetLimit(2 * runtime.NumCPU())
+	for name, file := range l {
+		group.Go(func() (err error) {
+			file.Sum, err = h.content(filepath.Join(root, name), file.Stamp)
+			return err
+		})
+	}
+	return group.Wait()
 }
 
 // content returns a digest of the files for which reads returns true.
-func (t *listing) content(reads func(string) bool) string {
-	return t.digest(reads, func(name string) string {
-		mode := t.stamps[name].Mode
-		return fmt.Sprintf("%o %s", mode.Type()|mode.Perm(), t.sums[name])
-	})
+func (l listing) content(reads func(string) bool) string {
+	return l.digest(reads, func(file *known) string { return file.Sum })
 }
 
 // stamp returns a digest of the stamps of the files for which reads returns true. Unlike content,
 // it also changes if a file is modified and then restored.
-func (t *listing) stamp(reads func(string) bool) string {
-	return t.digest(reads, func(name string) string { return fmt.Sprint(t.stamps[name]) })
+func (l listing) stamp(reads func(string) bool) string {
+	return l.digest(reads, func(file *known) string { return fmt.Sprint(file.Stamp) })
 }
 
-func (t *listing) digest(reads func(string) bool, of func(string) string) string {
+func (l listing) digest(reads func(string) bool, of func(*known) string) string {
 	var texts []string
-	for _, name := range slices.Sorted(maps.Keys(t.stamps)) {
+	for _, name := range slices.Sorted(maps.Keys(l)) {
 		if reads(name) {
-			texts = append(texts, name, of(name))
+			texts = append(texts, name, of(l[name]))
 		}
 	}
 	return digest(texts...)
@@ -93,10 +92,7 @@ func commit(ctx context.Context, root string) string {
 		{"for-each-ref", "--format=%(objectname) %(refname)", "refs/tags"},
 		{"config", "--get", "remote.origin.url"},
 	} {
-		out, err := tree.Git(ctx, root, args...)
-		if err != nil {
-			out = "none" // for example before the first commit, or with a detached HEAD
-		}
+		out, _ := tree.Git(ctx, root, args...) // fails for example before the first commit, or with a detached HEAD
 		facts = append(facts, out)
 	}
 	return digest(facts...)

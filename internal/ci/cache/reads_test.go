@@ -103,7 +103,7 @@ func TestHasher_SavesDigests(t *testing.T) {
 	sum, err := h.content(file, stampOf(info))
 	require.NoError(t, err)
 	all := func(string) bool { return true }
-	require.NoError(t, h.save(saved, all))
+	require.NoError(t, h.save(all))
 	require.NoError(t, os.Remove(file))
 	again, err := newHasher(saved, later).content(file, stampOf(info))
 	require.NoError(t, err)

@@ -8,20 +8,15 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
+	"sync"
 	"time"
 )
 
-// versions maps the tools that every job depends on to the arguments that print their version.
-// The files alone are not enough: a shim does not change when it selects another version.
-var versions = map[string][]string{
-	"docker":  {"--version"},
-	"go":      {"version"},
-	"java":    {"-version"},
-	"node":    {"--version"},
-	"python":  {"--version"},
-	"python3": {"--version"},
+// versionCommands print the versions of the tools that every job depends on. The files alone are not enough: a shim
+// does not change when it selects another version.
+var versionCommands = []string{
+	"docker --version", "go version", "java -version", "node --version", "python --version", "python3 --version",
 }
 
 // toolTimeout limits how long a tool may take to print its version.
@@ -29,17 +24,14 @@ const toolTimeout = 10 * time.Second
 
 // tools describes the programs on a PATH.
 type tools struct {
-	// versions is a digest of the versions that the tools printed, and of the installed
-	// alternatives.
-	versions string
-	// system is a digest of all programs outside the user's home. A script can call any of them
-	// without the workflow naming it.
-	system string
+	// common is a digest of what counts for every job: the machine, the versions of tools and their alternatives, and
+	// all programs outside the user's home. A script can call any of them without the workflow naming it.
+	common string
 	// programs maps names to files.
 	programs map[string]string
 }
 
-func findTools(ctx context.Context, facts Facts, folder string) *tools {
+func findTools(ctx context.Context, facts Facts, folder string, h *hasher) *tools {
 	t := &tools{programs: map[string]string{}}
 	var system []string
 	for _, dir := range filepath.SplitList(facts.Search) {
@@ -57,28 +49,25 @@ func findTools(ctx context.Context, facts Facts, folder string) *tools {
 			}
 		}
 	}
-	answers := make(chan string, len(versions))
-	for name, args := range versions {
-		go func() { answers <- name + " " + t.queryVersion(ctx, folder, name, args, facts.Search) }()
+	versions := make([]string, len(versionCommands))
+	var group sync.WaitGroup
+	for i, command := range versionCommands {
+		group.Go(func() { versions[i] = t.queryVersion(ctx, folder, command, facts.Search) })
 	}
-	var all []string
-	for range versions {
-		all = append(all, <-answers)
-	}
-	slices.Sort(all)
-	t.versions = digest(append(all, facts.Installed...)...)
-	t.system = digest(system...)
+	group.Wait()
+	t.common = digest(machine(h), digest(versions...), digest(facts.Installed...), digest(system...))
 	return t
 }
 
-func (t *tools) queryVersion(ctx context.Context, folder, name string, args []string, search string) string {
+func (t *tools) queryVersion(ctx context.Context, folder, line, search string) string {
+	name, argument, _ := strings.Cut(line, " ")
 	program, found := t.programs[name]
 	if !found {
 		return "none"
 	}
 	ctx, cancel := context.WithTimeout(ctx, toolTimeout)
 	defer cancel()
-	command := exec.CommandContext(ctx, program, args...)
+	command := exec.CommandContext(ctx, program, argument)
 	command.Dir = folder
 	command.Env = append(os.Environ(), "PATH="+search, "GOTOOLCHAIN=local")
 	out, err := command.CombinedOutput()
@@ -90,27 +79,17 @@ var word = regexp.MustCompile(`[A-Za-z0-9_+.][A-Za-z0-9_+.-]*`)
 // named returns a digest of the programs that the definition mentions: their paths and modification
 // times.
 func (t *tools) named(definition string) string {
-	var all []string
+	programs := map[string]string{}
 	for _, name := range word.FindAllString(definition, -1) {
-		if _, found := t.programs[name]; found {
-			all = append(all, name)
+		if t.programs[name] == "" {
+			continue
+		}
+		file, _ := filepath.EvalSymlinks(t.programs[name])
+		if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() && info.Mode()&0o111 != 0 {
+			programs[name] = file + " " + fileFacts(info)
 		}
 	}
-	slices.Sort(all)
-	var texts []string
-	for _, name := range slices.Compact(all) {
-		texts = append(texts, name, t.program(name))
-	}
-	return digest(texts...)
-}
-
-func (t *tools) program(name string) string {
-	file, err := filepath.EvalSymlinks(t.programs[name])
-	info, missing := os.Stat(file)
-	if err != nil || missing != nil || !info.Mode().IsRegular() || info.Mode()&0o111 == 0 {
-		return "none"
-	}
-	return file + " " + fileFacts(info)
+	return digest(canonical(programs))
 }
 
 func fileFacts(info fs.FileInfo) string {

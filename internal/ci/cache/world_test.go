@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -115,7 +114,8 @@ func (w *world) folder() string { return filepath.Join(w.local, "ci-cache") }
 
 func (w *world) open() *Cache {
 	w.t.Helper()
-	c, err := open(w.t.Context(), w.root, w.folder(), w.facts, time.Now)
+	w.facts.Plan = w.plan
+	c, err := Open(w.t.Context(), w.root, w.folder(), w.facts)
 	require.NoError(w.t, err)
 	return c
 }
@@ -135,7 +135,7 @@ func (w *world) run(
 		for need := range w.plan.Ancestors(map[string]bool{job.Key: true}) {
 			needs[need] = results[need]
 		}
-		leg, err := c.Leg(w.t.Context(), w.plan, job, needs, folder)
+		leg, err := c.Leg(w.t.Context(), job, needs, folder)
 		require.NoError(w.t, err)
 		result, found := leg.Restore(folder.Log(job.Key))
 		if !found {

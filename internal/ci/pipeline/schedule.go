@@ -29,7 +29,7 @@ func (p *Pipeline) schedule(
 	}
 	so.Commit, so.Dirty = gitState(ctx, p.Repo)
 	if !o.NoCache {
-		c, err := cache.Open(ctx, p.Repo, filepath.Join(p.State, "cache"), p.facts(ctx, o))
+		c, err := cache.Open(ctx, p.Repo, filepath.Join(p.State, "cache"), p.facts(ctx, o, plan))
 		if err != nil {
 			return ci.Result{}, err
 		}
@@ -48,10 +48,11 @@ func (p *Pipeline) schedule(
 }
 
 // facts returns the inputs of results besides the repository and the plan.
-func (p *Pipeline) facts(ctx context.Context, o Options) cache.Facts {
+func (p *Pipeline) facts(ctx context.Context, o Options, plan *ci.Plan) cache.Facts {
 	env := runner.InheritedEnv()
 	trigger, _ := json.Marshal([]any{o.Trigger.Inputs, o.Trigger.Variables, o.Trigger.Payload}) // read from JSON
 	f := cache.Facts{
+		Plan:         plan,
 		Version:      p.Version,
 		Runner:       o.Runner,
 		DefaultImage: cmp.Or(o.Image, runner.DefaultImage),

@@ -65,7 +65,7 @@ func (a *attempt) cached(ctx context.Context) *cache.Leg {
 	if a.Cache == nil || a.job.NoCache != "" && a.mode != assume {
 		return nil
 	}
-	leg, err := a.Cache.Leg(ctx, a.plan, a.job, a.needs, a.Folder)
+	leg, err := a.Cache.Leg(ctx, a.job, a.needs, a.Folder)
 	if err != nil {
 		a.emit(ci.Event{Kind: ci.Line, Job: a.job.Key, Text: "The cache cannot be used: " + a.masks.Text(err.Error())})
 		return nil
