@@ -36,6 +36,10 @@ func TestCache_RerunsLegsWithChangedInputs(t *testing.T) {
 			func(w *world) { require.NoError(t, os.Remove(filepath.Join(w.root, "src/a.go"))) },
 			"all lint",
 		},
+		"a folder that is now a file": {func(w *world) {
+			require.NoError(t, os.RemoveAll(filepath.Join(w.root, "docs")))
+			w.write("docs", "a file")
+		}, "all build deploy"},
 		"a mode": {
 			func(w *world) { require.NoError(t, os.Chmod(filepath.Join(w.root, "src/a.go"), 0o755)) },
 			"all lint",

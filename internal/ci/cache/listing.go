@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"syscall"
 
 	"golang.org/x/sync/errgroup"
 
@@ -30,7 +31,7 @@ func list(ctx context.Context, root, folder string) (listing, error) {
 		name = path.Join(folder, name)
 		switch info, err := os.Lstat(filepath.Join(root, name)); {
 		case name == ".local" || strings.HasPrefix(name, ".local/"): // written by pawskind, even if git does not ignore it
-		case errors.Is(err, fs.ErrNotExist): // deleted but still in git's index
+		case errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR): // deleted but still in git's index
 		case err != nil:
 			return nil, fmt.Errorf("inspect %s: %w", name, err)
 		case !info.IsDir():
