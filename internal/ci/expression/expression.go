@@ -42,11 +42,11 @@ func (e *Env) With(contexts map[string]any) *Env {
 
 // Value evaluates an expression without ${{ }}.
 func (e *Env) Value(text string) (any, error) {
-	tree, err := parse(text)
-	if err != nil {
-		return nil, err
+	p := parse(text)
+	if p.err != nil {
+		return nil, p.err
 	}
-	value, err := e.evaluate(tree)
+	value, err := e.evaluate(p.root)
 	if err != nil {
 		return nil, fmt.Errorf("evaluate %s: %w", strings.TrimSpace(text), err)
 	}
@@ -133,11 +133,7 @@ func (e *Env) call(n *node) (any, error) {
 		}
 	}
 	if n.name == "hashfiles" && e.HashFiles != nil {
-		patterns := make([]string, len(arguments))
-		for i, argument := range arguments {
-			patterns[i] = String(argument)
-		}
-		return e.HashFiles(patterns)
+		return e.HashFiles(List(arguments))
 	}
 	function := functions[n.name]
 	if function == nil {
@@ -148,19 +144,15 @@ func (e *Env) call(n *node) (any, error) {
 
 // choose implements case(condition, value, ..., otherwise).
 func (e *Env) choose(args []*node) (any, error) {
-	for len(args) > 1 {
-		condition, err := e.evaluate(args[0])
-		if err != nil {
+	for ; len(args) > 1; args = args[2:] {
+		switch condition, err := e.evaluate(args[0]); {
+		case err != nil:
 			return nil, err
-		}
-		chosen, is := condition.(bool)
-		if !is {
+		case condition == true:
+			return e.evaluate(args[1])
+		case condition != false:
 			return nil, errors.New("case: a condition is not a boolean")
 		}
-		if chosen {
-			return e.evaluate(args[1])
-		}
-		args = args[2:]
 	}
 	return e.evaluate(args[0])
 }

@@ -1,10 +1,11 @@
 package expression
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -15,7 +16,8 @@ type node struct {
 	name  string
 	value any
 	args  []*node
-	at    int
+	// word is the name of a context or a function as it is in the text.
+	word token
 }
 
 type kind int
@@ -46,43 +48,50 @@ var precedence = map[string]int{"||": 1, "&&": 2, "==": 3, "!=": 3, "<": 4, "<="
 // maxDepth is how deep expressions can be nested on GitHub.
 const maxDepth = 50
 
+// parser parses one expression. It keeps the first error and sees the end of the text from then on.
 type parser struct {
 	text   string
 	tokens []token
 	depth  int
+	err    error
+	// root is the result. names are the contexts and function calls in it.
+	root  *node
+	names []*node
 }
 
-// parse returns the tree of an expression without ${{ }}.
-func parse(text string) (n *node, err error) {
+// parse parses an expression without ${{ }}.
+func parse(text string) *parser {
 	p := &parser{text: text}
-	for at := 0; ; {
-		at += len(text[at:]) - len(strings.TrimLeft(text[at:], " \t\r\n"))
-		word := words.FindString(text[at:])
-		if word == "" && at < len(text) {
-			return nil, p.unexpected(token{text[at:], at})
-		}
-		p.tokens = append(p.tokens, token{word, at})
-		if word == "" {
+	for rest := text; ; {
+		rest = strings.TrimLeft(rest, " \t\r\n")
+		t := token{words.FindString(rest), len(text) - len(rest)}
+		p.tokens = append(p.tokens, t)
+		if t.text == "" {
+			p.expect(token{rest, t.at}, "")
 			break
 		}
-		at += len(word)
+		rest = rest[len(t.text):]
 	}
-	if n, err = p.binary(1); err == nil && p.tokens[0].text != "" {
-		err = p.unexpected(p.tokens[0])
-	}
-	return n, err
+	p.root = p.binary(1)
+	p.expect(p.next(), "")
+	return p
 }
 
-func (p *parser) unexpected(t token) error {
+// expect fails unless the token has the text.
+func (p *parser) expect(t token, text string) {
+	if t.text != text {
+		p.fail("unexpected symbol", t)
+	}
+}
+
+func (p *parser) fail(what string, t token) {
 	if t.text == "" {
-		return fmt.Errorf("unexpected end of expression: %s", p.text)
+		p.stop(fmt.Errorf("unexpected end of expression: %s", p.text))
 	}
-	return p.fail("unexpected symbol", t)
+	p.stop(fmt.Errorf("%s: '%s', at position %d in expression: %s", what, t.text, t.at+1, p.text))
 }
 
-func (p *parser) fail(what string, t token) error {
-	return fmt.Errorf("%s: '%s', at position %d in expression: %s", what, t.text, t.at+1, p.text)
-}
+func (p *parser) stop(err error) { p.err, p.tokens = cmp.Or(p.err, err), []token{{}} }
 
 func (p *parser) next() token {
 	t := p.tokens[0]
@@ -93,112 +102,85 @@ func (p *parser) next() token {
 }
 
 // take removes the next token if it has the text.
-func (p *parser) take(text string) bool {
-	found := p.tokens[0].text == text
-	if found {
-		p.next()
-	}
-	return found
-}
+func (p *parser) take(text string) bool { return p.tokens[0].text == text && p.next().text == text }
 
 // binary parses operators of at least the given precedence.
-func (p *parser) binary(least int) (*node, error) {
-	left, err := p.unary()
-	for err == nil && precedence[p.tokens[0].text] >= least {
-		operator := p.next()
-		var right *node
-		right, err = p.binary(precedence[operator.text] + 1)
-		left = &node{kind: call, name: operator.text, args: []*node{left, right}, at: operator.at}
+func (p *parser) binary(least int) *node {
+	left := p.unary()
+	for precedence[p.tokens[0].text] >= least {
+		operator := p.next().text
+		left = &node{kind: call, name: operator, args: []*node{left, p.binary(precedence[operator] + 1)}}
 	}
-	return left, err
+	return left
 }
 
-func (p *parser) unary() (n *node, err error) {
+func (p *parser) unary() *node {
 	if p.depth++; p.depth > maxDepth {
-		return nil, fmt.Errorf("more than %d levels in expression: %s", maxDepth, p.text)
+		p.stop(fmt.Errorf("more than %d levels in expression: %s", maxDepth, p.text))
 	}
 	defer func() { p.depth-- }()
-	if not := p.tokens[0]; p.take("!") {
-		n, err = p.unary()
-		return &node{kind: call, name: "!", args: []*node{n}, at: not.at}, err
+	if p.take("!") {
+		return &node{kind: call, name: "!", args: []*node{p.unary()}}
 	}
-	if n, err = p.operand(); err != nil || n.kind == literal {
-		return n, err
+	n := p.operand()
+	for n.kind != literal && (p.tokens[0].text == "." || p.tokens[0].text == "[") {
+		n = &node{kind: index, args: []*node{n, p.key()}}
 	}
-	for err == nil {
-		key := &node{kind: star}
-		switch {
-		case p.take("."):
-			if t := p.next(); t.text != "*" {
-				key = &node{value: t.text}
-				if !keyword.MatchString(t.text) {
-					err = p.unexpected(t)
-				}
-			}
-		case p.take("["):
-			if !p.take("*") {
-				key, err = p.binary(1)
-			}
-			if end := p.next(); err == nil && end.text != "]" {
-				err = p.unexpected(end)
-			}
-		default:
-			return n, nil
+	return n
+}
+
+// key parses .name, .*, [*] or [expression].
+func (p *parser) key() *node {
+	key := &node{kind: star}
+	if p.next().text == "[" {
+		if !p.take("*") {
+			key = p.binary(1)
 		}
-		n = &node{kind: index, args: []*node{n, key}}
+		p.expect(p.next(), "]")
+	} else if t := p.next(); keyword.MatchString(t.text) {
+		key = &node{value: t.text}
+	} else {
+		p.expect(t, "*")
 	}
-	return n, err
+	return key
 }
 
 // operand parses a literal, a context, a call, or an expression in parentheses.
-func (p *parser) operand() (*node, error) {
+func (p *parser) operand() *node {
 	t := p.next()
+	constant, isConstant := constants[t.text]
+	n := &node{kind: context, name: t.text, word: t}
 	switch {
 	case t.text == "(":
-		n, err := p.binary(1)
-		if end := p.next(); err == nil && end.text != ")" {
-			err = p.unexpected(end)
-		}
-		return n, err
+		n = p.binary(1)
+		p.expect(p.next(), ")")
 	case strings.HasPrefix(t.text, "'"):
-		return &node{value: strings.ReplaceAll(t.text[1:len(t.text)-1], "''", "'")}, nil
-	case t.text != "" && strings.ContainsAny(t.text[:1], "+-.0123456789"):
-		if number := Number(t.text); number == number {
-			return &node{value: number}, nil
-		}
+		n = &node{value: strings.ReplaceAll(t.text[1:len(t.text)-1], "''", "'")}
 	case keyword.MatchString(t.text) && p.take("("):
-		return p.call(t)
+		p.call(n)
+	case isConstant:
+		n = &node{value: constant}
 	case keyword.MatchString(t.text):
-		if value, is := constants[t.text]; is {
-			return &node{value: value}, nil
-		}
-		return &node{kind: context, name: t.text, at: t.at}, nil
+		p.names = append(p.names, n)
+	case t.text != "" && !math.IsNaN(Number(t.text)):
+		n = &node{value: Number(t.text)}
+	default:
+		p.fail("unexpected symbol", t)
 	}
-	return nil, p.unexpected(t)
+	return n
 }
 
-func (p *parser) call(name token) (*node, error) {
-	n := &node{kind: call, name: strings.ToLower(name.text), at: name.at}
-	for !p.take(")") {
-		if len(n.args) > 0 && !p.take(",") {
-			return nil, p.unexpected(p.next())
+// call parses the arguments of a function.
+func (p *parser) call(n *node) {
+	n.kind, n.name = call, strings.ToLower(n.name)
+	p.names = append(p.names, n)
+	for p.err == nil && !p.take(")") {
+		if len(n.args) > 0 {
+			p.expect(p.next(), ",")
 		}
-		argument, err := p.binary(1)
-		if err != nil {
-			return nil, err
-		}
-		n.args = append(n.args, argument)
+		n.args = append(n.args, p.binary(1))
 	}
-	_, err := p.check(n, general)
-	return n, err
-}
-
-// visit calls see for all parts of an expression.
-func (n *node) visit(see func(*node)) {
-	see(n)
-	for _, argument := range n.args {
-		argument.visit(see)
-	}
+	p.check(n, general)
 }
 
 // general are the functions that every expression can call, with their numbers of arguments.
@@ -207,46 +189,32 @@ var general = []string{
 	"toJSON(1,1)",
 }
 
-// check returns an error if the call has the wrong number of arguments for one of the functions.
-func (p *parser) check(n *node, functions []string) (known bool, err error) {
-	for _, one := range functions {
-		name, numbers, isFunction := strings.Cut(strings.TrimSuffix(one, ")"), "(")
-		if !isFunction || !strings.EqualFold(name, n.name) {
+// check reports whether the context or function is among the allowed ones. It fails if a call has the wrong number of
+// arguments.
+func (p *parser) check(n *node, allowed []string) bool {
+	for _, one := range allowed {
+		name, numbers, isFunction := strings.Cut(one, "(")
+		if isFunction != (n.kind == call) || !strings.EqualFold(name, n.name) {
 			continue
 		}
-		from, to, _ := strings.Cut(numbers, ",")
-		least, _ := strconv.Atoi(from)
-		most, noLimit := strconv.Atoi(to) // MAX is no number
-		if count := len(n.args); count < least || noLimit == nil && count > most || n.name == "case" && count%2 == 0 {
-			return true, p.fail("wrong number of arguments", token{p.text[n.at : n.at+len(n.name)], n.at})
+		least, most := 0, math.MaxInt
+		_, _ = fmt.Sscanf(numbers, "%d,%d", &least, &most) // MAX is no number
+		if count := len(n.args); count < least || count > most || n.name == "case" && count%2 == 0 {
+			p.fail("wrong number of arguments", n.word)
 		}
-		return true, nil
+		return true
 	}
-	return false, nil
+	return false
 }
 
 // Check returns an error unless the expression is valid and uses only allowed contexts and functions. These
 // are names as in GitHub's schema: "github", "hashFiles(1,255)".
 func Check(text string, allowed []string) error {
-	tree, err := parse(text)
-	if err != nil {
-		return err
+	p := parse(text)
+	for _, n := range p.names {
+		if !p.check(n, slices.Concat(general, allowed)) {
+			p.fail(map[kind]string{context: "unrecognized named-value", call: "unrecognized function"}[n.kind], n.word)
+		}
 	}
-	p := parser{text: text}
-	tree.visit(func(n *node) {
-		known := true
-		switch {
-		case err != nil:
-			return
-		case n.kind == context:
-			known = slices.ContainsFunc(allowed, func(name string) bool { return strings.EqualFold(name, n.name) })
-		case n.kind == call && keyword.MatchString(n.name):
-			known, err = p.check(n, slices.Concat(general, allowed))
-		}
-		if !known {
-			what := map[kind]string{context: "unrecognized named-value", call: "unrecognized function"}[n.kind]
-			err = p.fail(what, token{text[n.at : n.at+len(n.name)], n.at})
-		}
-	})
-	return err
+	return p.err
 }

@@ -1,6 +1,7 @@
 package expression
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -28,27 +29,16 @@ func Split(text string) (parts []Part, err error) {
 		if !found {
 			return parts, nil
 		}
-		end := closingIndex(after)
-		if end < 0 {
+		inner := untilClosed.FindStringSubmatch(after)
+		if inner == nil {
 			return parts, errors.New("the expression is not closed: }} is missing")
 		}
-		parts = append(parts, Part{strings.TrimSpace(after[:end]), true})
-		text = after[end+2:]
+		parts = append(parts, Part{strings.TrimSpace(inner[1]), true})
+		text = after[len(inner[0]):]
 	}
 }
 
-func closingIndex(text string) int {
-	quoted := false
-	for i := range len(text) {
-		switch {
-		case text[i] == '\'':
-			quoted = !quoted
-		case !quoted && strings.HasPrefix(text[i:], "}}"):
-			return i
-		}
-	}
-	return -1
-}
+var untilClosed = regexp.MustCompile(`^((?:'[^']*'|[^'])*?)\}\}`)
 
 // Scalar evaluates a text. If it is one expression, the result has the type of its value.
 func (e *Env) Scalar(text string) (any, error) {
@@ -88,29 +78,23 @@ func (e *Env) Condition(text string) (bool, error) {
 		text = "${{" + text + "}}"
 	}
 	parts, err := Split(text)
-	if err != nil {
-		return false, err
-	}
 	checksStatus := false
 	for _, part := range parts {
 		if part.Expression {
-			tree, err := parse(part.Text)
-			if err != nil {
-				return false, err
-			}
-			tree.visit(func(n *node) {
-				checksStatus = checksStatus || n.kind == call && slices.Contains(statusFunctions, n.name)
-			})
+			p := parse(part.Text)
+			err, checksStatus = cmp.Or(err, p.err), checksStatus || slices.ContainsFunc(p.names, isStatusFunction)
 		}
 	}
-	if !checksStatus && e.Status != "success" {
-		return false, nil
+	if err != nil || !checksStatus && e.Status != "success" {
+		return false, err
 	}
 	value, err := e.Scalar(text) // a text around expressions is true
 	return Truthy(value), err
 }
 
-var statusFunctions = []string{"always", "cancelled", "failure", "success"}
+func isStatusFunction(n *node) bool {
+	return n.kind == call && slices.Contains([]string{"always", "cancelled", "failure", "success"}, n.name)
+}
 
 // Node converts YAML to plain values and evaluates the expressions in it. A missing node has the value nil.
 func (e *Env) Node(node *yaml.Node) (any, error) {

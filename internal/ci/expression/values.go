@@ -1,6 +1,7 @@
 package expression
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -51,17 +52,10 @@ func List(value any) (texts []string) {
 
 // Truthy reports whether a value counts as true.
 func Truthy(value any) bool {
-	switch v := value.(type) {
-	case nil:
-		return false
-	case bool:
-		return v
-	case float64:
-		return v != 0 && v == v
-	case string:
-		return v != ""
+	if n, is := value.(float64); is {
+		return n != 0 && !math.IsNaN(n)
 	}
-	return true
+	return value != nil && value != false && value != ""
 }
 
 // String formats a value as GitHub does in texts.
@@ -149,8 +143,6 @@ func compare(left, right any) (order int, comparable bool) {
 	a, aIsText := left.(string)
 	b, bIsText := right.(string)
 	switch {
-	case left == nil && right == nil:
-		return 0, true
 	case aIsText && bIsText:
 		return strings.Compare(upper(a), upper(b)), true
 	case isCollection(left) && isCollection(right): // equal only to itself
@@ -158,13 +150,7 @@ func compare(left, right any) (order int, comparable bool) {
 		return 0, a.Type() == b.Type() && (a.Kind() == reflect.Map || a.Len() > 0) && a.Pointer() == b.Pointer()
 	}
 	x, y := number(left), number(right)
-	switch {
-	case x == y:
-		return 0, true
-	case x < y:
-		return -1, true
-	}
-	return 1, x > y // false for NaN
+	return cmp.Compare(x, y), !math.IsNaN(x) && !math.IsNaN(y)
 }
 
 func isCollection(value any) bool {
