@@ -301,12 +301,8 @@ func (a *App) CIWorkflows() []string {
 	if err != nil {
 		return nil
 	}
-	files, err := workflow.Find(p.Repo)
-	if err != nil {
-		return nil
-	}
 	var names []string
-	for _, file := range files {
+	for _, file := range workflow.Find(p.Repo) {
 		names = append(names, artifacts.Workflow(file))
 	}
 	return names

@@ -60,10 +60,7 @@ type Options struct {
 // Workflow finds a workflow by its path, file name or name. Without an argument it returns the only
 // workflow, or the one called ci.
 func (p *Pipeline) Workflow(name string) (string, error) {
-	files, err := workflow.Find(p.Repo)
-	if err != nil {
-		return "", err
-	}
+	files := workflow.Find(p.Repo)
 	if len(files) == 0 {
 		return "", problem.New(problem.NoWorkflow, "%s has no workflows", p.Repo)
 	}

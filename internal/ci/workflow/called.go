@@ -37,12 +37,12 @@ func (b *builder) call(caller ci.Job) ([]ci.Job, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !slices.Contains(events(source), "workflow_call") {
+	if !slices.Contains(words(child(source.root, "on")), "workflow_call") {
 		return nil, b.invalid(line, "%s calls %s, which does not run on workflow_call", b.id, name)
 	}
 	call := &Call{
 		with: child(b.node, "with"), secrets: child(b.node, "secrets"),
-		declared: child(child(source.root, "on"), "workflow_call"),
+		declared: child(source.root, "on", "workflow_call"),
 	}
 	inputs, err := call.Inputs(b.env)
 	if err = errors.Join(call.check("input", call.with), call.check("secret", call.secrets), err); err != nil {
@@ -53,12 +53,10 @@ func (b *builder) call(caller ci.Job) ([]ci.Job, error) {
 		return nil, b.invalid(line, "%s calls %s, which requests the permission %s and is allowed less", b.id, name, more)
 	}
 	caller.Work.(*Leg).Call = call
-	b.depth++
-	defer func() { b.depth-- }()
-	called := &file{
-		reader: b.reader, Source: source, legs: map[string][]ci.Job{}, caller: &caller, prefix: caller.Key + " / ",
-		known: map[string]any{"needs": expression.Later, "inputs": inputs}, allowed: allowed,
-	}
+	called := *b.file
+	called.Source, called.allowed, called.depth = source, allowed, b.depth+1
+	called.caller, called.prefix = &caller, caller.Key+" / "
+	called.known = map[string]any{"needs": expression.Later, "inputs": inputs}
 	if b.caller == nil {
 		called.permissions(called.root)
 	}
@@ -83,7 +81,7 @@ func excess(requested, allowed *yaml.Node) string {
 	}
 	levels := map[string]int{"read": 1, "read-all": 1, "write": 2, "write-all": 2}
 	for name, level := range pairs(requested) {
-		if levels[level.Value] > max(levels[allowed.Value], levels[value(child(allowed, name))]) {
+		if levels[level.Value] > max(levels[allowed.Value], levels[value(allowed, name)]) {
 			return name + ": " + level.Value
 		}
 	}
@@ -95,12 +93,12 @@ func excess(requested, allowed *yaml.Node) string {
 
 // check compares the inputs or secrets of a call with the declared ones.
 func (c *Call) check(kind string, given *yaml.Node) error {
-	if given != nil && given.Value == "inherit" {
+	if value(given) == "inherit" {
 		return nil
 	}
 	declared := child(c.declared, kind+"s")
 	for name, spec := range pairs(declared) {
-		if value(child(spec, "required")) == "true" && inAnyCase(given, name) == nil {
+		if value(spec, "required") == "true" && inAnyCase(given, name) == nil {
 			return fmt.Errorf("it does not give the %s %s", kind, name)
 		}
 	}
@@ -126,7 +124,7 @@ func inAnyCase(node *yaml.Node, key string) *yaml.Node {
 func (c *Call) Inputs(env *expression.Env) (map[string]any, error) {
 	inputs := map[string]any{}
 	for name, spec := range pairs(child(c.declared, "inputs")) {
-		kind := value(child(spec, "type"))
+		kind := value(spec, "type")
 		inputs[name] = cmp.Or[any](map[string]any{"boolean": false, "number": 0.0}[kind], "")
 		node := cmp.Or(inAnyCase(c.with, name), child(spec, "default"))
 		if node == nil {
@@ -167,7 +165,7 @@ func typed(value any, kind string) (any, error) {
 
 // Secrets returns the secrets of the called workflow.
 func (c *Call) Secrets(env *expression.Env) (any, error) {
-	if c.secrets != nil && c.secrets.Value == "inherit" {
+	if value(c.secrets) == "inherit" {
 		return env.Contexts["secrets"], nil
 	}
 	given, err := env.Texts(c.secrets)
@@ -179,7 +177,7 @@ func (c *Call) Secrets(env *expression.Env) (any, error) {
 func (c *Call) Outputs(env *expression.Env) (map[string]any, error) {
 	outputs := map[string]any{}
 	for name, output := range pairs(child(c.declared, "outputs")) {
-		text, err := env.Text(value(child(output, "value")))
+		text, err := env.Text(value(output, "value"))
 		if err != nil {
 			return nil, fmt.Errorf("the output %s: %w", name, err)
 		}
@@ -196,33 +194,26 @@ func (b *builder) definition() string {
 	}
 	parts = append(parts,
 		text(child(b.root, "on")), text(child(b.root, "env")), text(child(b.root, "defaults")), text(b.node))
-	seen := map[string]bool{}
-	for _, step := range items(child(b.node, "steps")) {
-		parts = append(parts, b.composite(value(child(step, "uses")), seen)...)
-	}
-	return strings.Join(parts, "\n---\n")
+	return strings.Join(append(parts, b.localActions(b.node, map[string]bool{})...), "\n---\n")
 }
 
-// composite returns the text of a local action and of the local actions that it uses.
-func (b *builder) composite(uses string, seen map[string]bool) []string {
-	if !strings.HasPrefix(uses, "./") && !strings.HasPrefix(uses, "$/") || seen[uses] {
-		return nil
+// localActions returns the texts of the local actions that the steps of a job or an action use, directly or not.
+func (b *builder) localActions(owner *yaml.Node, seen map[string]bool) (texts []string) {
+	for _, step := range items(child(owner, "steps")) {
+		uses := value(step, "uses")
+		if !strings.HasPrefix(uses, "./") && !strings.HasPrefix(uses, "$/") || seen[uses] {
+			continue
+		}
+		seen[uses] = true
+		content, err := os.ReadFile(filepath.Join(b.repo, uses[2:], "action.yml"))
+		if err != nil { // without both files, an earlier step may create one during the run
+			content, _ = os.ReadFile(filepath.Join(b.repo, uses[2:], "action.yaml"))
+		}
+		if action, err := parseYAML(content); err == nil {
+			texts = slices.Concat(texts, []string{text(action)}, b.localActions(child(action, "runs"), seen))
+		} else {
+			texts = append(texts, string(content))
+		}
 	}
-	seen[uses] = true
-	for _, name := range []string{"action.yml", "action.yaml"} {
-		content, err := os.ReadFile(filepath.Join(b.repo, filepath.FromSlash(uses[2:]), name))
-		if err != nil {
-			continue // an earlier step may create it during the run
-		}
-		var document yaml.Node
-		if yaml.Unmarshal(content, &document) != nil || len(document.Content) == 0 {
-			return []string{string(content)}
-		}
-		parts := []string{text(document.Content[0])}
-		for _, step := range items(child(child(document.Content[0], "runs"), "steps")) {
-			parts = append(parts, b.composite(value(child(step, "uses")), seen)...)
-		}
-		return parts
-	}
-	return nil
+	return texts
 }

@@ -30,7 +30,7 @@ func Payload(file string) (payload map[string]any, err error) {
 // resolveEvent returns the event, or the default one if it is empty. It returns an error if the
 // event does not trigger the workflow.
 func resolveEvent(s *Source, event string) (string, error) {
-	on := events(s)
+	on := words(child(s.root, "on"))
 	if event == "" {
 		for _, one := range slices.Concat([]string{"push", "pull_request", "workflow_dispatch"}, on) {
 			if slices.Contains(on, one) && one != "workflow_call" {
@@ -38,7 +38,7 @@ func resolveEvent(s *Source, event string) (string, error) {
 			}
 		}
 	}
-	line := max(keyLine(s.root, "on"), 1)
+	line := keyLine(s.root, "on")
 	switch {
 	case event == "":
 		return "", problem.New(problem.EventForeign, "%s:%d: only other workflows can call it", s.File, line)
@@ -49,25 +49,14 @@ func resolveEvent(s *Source, event string) (string, error) {
 		Do("It runs on: %s", strings.Join(on, ", "))
 }
 
-// events returns the events that trigger the workflow, in the order of the file.
-func events(s *Source) []string {
-	node := child(s.root, "on")
-	list := words(node)
-	for name := range pairs(node) {
-		list = append(list, name)
-	}
-	return list
-}
-
 // dispatchInputs validates the inputs of a workflow_dispatch event and adds the defaults.
 func dispatchInputs(s *Source, o Options) (map[string]any, error) {
-	event, given := o.Event, o.Inputs
 	values := map[string]any{}
-	for name, node := range pairs(child(child(child(s.root, "on"), event), "inputs")) {
-		text, set := given[name]
+	for name, node := range pairs(child(s.root, "on", o.Event, "inputs")) {
+		text, set := o.Inputs[name]
 		if !set {
-			text = value(child(node, "default"))
-			if missing := text == "" && value(child(node, "required")) == "true"; missing && o.Listing {
+			text = value(node, "default")
+			if missing := text == "" && value(node, "required") == "true"; missing && o.Listing {
 				values[name] = expression.Later
 				continue
 			} else if missing {
@@ -78,18 +67,18 @@ func dispatchInputs(s *Source, o Options) (map[string]any, error) {
 			return nil, s.invalid(node.Line, "%q is not a value of the input %s", text, name).
 				Do("It can be: %s", strings.Join(options, ", "))
 		}
-		kind := value(child(node, "type"))
+		kind := value(node, "type")
 		text = cmp.Or(text, map[string]string{"boolean": "false", "number": "0"}[kind])
 		var err error
 		if values[name], err = typed(text, kind); err != nil {
 			return nil, s.invalid(node.Line, "the input %s: %s", name, err)
 		}
 	}
-	for name, text := range given {
+	for name, text := range o.Inputs {
 		if _, known := values[name]; known {
 			continue
-		} else if event == "workflow_dispatch" {
-			return nil, s.invalid(max(keyLine(s.root, "on"), 1), "the workflow has no input %q", name).Do("Leave it out")
+		} else if o.Event == "workflow_dispatch" {
+			return nil, s.invalid(keyLine(s.root, "on"), "the workflow has no input %q", name).Do("Leave it out")
 		}
 		values[name] = text
 	}

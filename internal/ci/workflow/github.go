@@ -20,13 +20,9 @@ const actor = "pawskind"
 func github(repo string, s *Source, o Options, inputs map[string]any) map[string]any {
 	r := stateOf(repo)
 	payload := merged(r.payload(s, o.Event, inputs), o.Payload)
-	at := func(path ...string) string {
-		var value any = payload
-		for _, key := range path {
-			object, _ := value.(map[string]any)
-			value = object[key]
-		}
-		return expression.String(value)
+	at := func(path string) string {
+		text, _ := (&expression.Env{Contexts: map[string]any{"event": payload}}).Text("${{ event." + path + " }}")
+		return text
 	}
 	owner, _, _ := strings.Cut(r.name, "/")
 	g := map[string]any{
@@ -39,15 +35,15 @@ func github(repo string, s *Source, o Options, inputs map[string]any) map[string
 	}
 	ref := "refs/heads/" + r.branch
 	switch given := at("ref"); {
-	case strings.HasPrefix(o.Event, "pull_request") && at("pull_request", "head", "ref") != "":
-		g["head_ref"], g["base_ref"] = at("pull_request", "head", "ref"), at("pull_request", "base", "ref")
+	case strings.HasPrefix(o.Event, "pull_request") && at("pull_request.head.ref") != "":
+		g["head_ref"], g["base_ref"] = at("pull_request.head.ref"), at("pull_request.base.ref")
 		if ref = "refs/pull/" + at("number") + "/merge"; o.Event == "pull_request_target" {
-			ref = "refs/heads/" + at("pull_request", "base", "ref")
+			ref = "refs/heads/" + at("pull_request.base.ref")
 		}
 	case strings.HasPrefix(given, "refs/"):
 		ref = given
-	case at("release", "tag_name") != "":
-		ref = "refs/tags/" + at("release", "tag_name")
+	case at("release.tag_name") != "":
+		ref = "refs/tags/" + at("release.tag_name")
 	}
 	g["ref"], g["ref_type"], g["ref_name"] = ref, "branch", strings.TrimPrefix(ref, "refs/heads/")
 	if tag, is := strings.CutPrefix(ref, "refs/tags/"); is {
@@ -95,8 +91,9 @@ func stateOf(repo string) state {
 		out, _ := tree.Git(context.Background(), repo, args...) // fails for example without a commit or a remote
 		return out
 	}
+	origin := git("config", "--get", "remote.origin.url")
 	s := state{
-		name:   repository(git("config", "--get", "remote.origin.url")),
+		name:   repository(origin),
 		branch: git("symbolic-ref", "--quiet", "--short", "HEAD"),
 		base:   strings.TrimPrefix(git("symbolic-ref", "--quiet", "--short", "refs/remotes/origin/HEAD"), "origin/"),
 		before: noCommit,
@@ -108,7 +105,7 @@ func stateOf(repo string) state {
 		return s
 	}
 	remote := git("rev-parse", "--verify", "--quiet", "refs/remotes/origin/"+s.branch)
-	if remote == "" && git("config", "--get", "remote.origin.url") == "" || git("merge-base", "HEAD", remote) == head {
+	if remote == "" && origin == "" || git("merge-base", "HEAD", remote) == head {
 		remote = git("rev-parse", "--verify", "--quiet", "HEAD~1") // as if only the last commit were new
 	}
 	s.before = cmp.Or(remote, noCommit)
@@ -146,7 +143,7 @@ func (s state) payload(source *Source, event string, inputs map[string]any) map[
 		"owner": map[string]any{"login": owner, "name": owner, "id": 1.0, "type": "User"},
 	}
 	all := map[string]any{"repository": repository, "sender": user}
-	on := child(child(source.root, "on"), event)
+	on := child(source.root, "on", event)
 	if types := words(child(on, "types")); len(types) > 0 {
 		all["action"] = types[0]
 	}
@@ -179,14 +176,11 @@ func (s state) payload(source *Source, event string, inputs map[string]any) map[
 			"head": side(s.branch, s.head.id), "base": side(s.base, s.baseCommit),
 		}
 	case "workflow_dispatch":
-		texts := map[string]any{}
-		for name, value := range inputs {
-			texts[name] = expression.String(value)
-		}
+		texts := expression.Object(expression.Map(inputs))
 		all["ref"], all["inputs"], all["workflow"] = "refs/heads/"+s.branch, texts, source.File
 	case "schedule":
 		if times := items(on); len(times) > 0 {
-			all["schedule"] = value(child(times[0], "cron"))
+			all["schedule"] = value(times[0], "cron")
 		}
 	}
 	return all

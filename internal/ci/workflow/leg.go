@@ -24,9 +24,10 @@ type builder struct {
 	node *yaml.Node
 	id   string
 	env  *expression.Env
-	// strategy is the value of that key. total is the number of legs.
+	// strategy is the value of that key.
 	strategy map[string]any
-	total    int
+	// err is the first error of the job's values. The legs are incomplete then.
+	err error
 }
 
 // base returns what a leg has, whatever other jobs return.
@@ -37,11 +38,11 @@ func (b *builder) base(c combination) ci.Job {
 		FailFast: true, NotHere: b.unknown[b.id], Definition: b.definition(), Steps: []string{},
 	}
 	leg := &Leg{
-		File: b.File, ID: b.id, Group: group, If: value(child(b.node, "if")), Matrix: c.values, Github: b.github,
+		File: b.File, ID: b.id, Group: group, If: value(b.node, "if"), Matrix: c.values, Github: b.github,
 		Vars: expression.Object(b.options.Variables), Needs: map[string]string{}, file: b.file,
 		Env:     []*yaml.Node{child(b.root, "env"), child(b.node, "env")},
 		Outputs: child(b.node, "outputs"), Container: child(b.node, "container"), Services: child(b.node, "services"),
-		CancelTimeout: value(child(b.node, "cancel-timeout-minutes")),
+		CancelTimeout: value(b.node, "cancel-timeout-minutes"),
 	}
 	leg.Inputs, _ = b.known["inputs"].(map[string]any)
 	if b.caller != nil {
@@ -55,37 +56,47 @@ func (b *builder) base(c combination) ci.Job {
 	return job
 }
 
-// leg returns the leg for a combination of matrix values.
-func (b *builder) leg(c combination, index int) (ci.Job, error) {
+// leg returns the leg for one of the combinations of matrix values.
+func (b *builder) leg(c combination, index, total int) ci.Job {
 	b.env = b.file.env().With(map[string]any{"matrix": c.values})
 	job := b.base(c)
 	leg := job.Work.(*Leg)
-	if err := b.bounds(&job); err != nil {
-		return job, err
-	}
+	b.bounds(&job)
 	leg.Strategy = map[string]any{
-		"fail-fast": job.FailFast, "max-parallel": float64(cmp.Or(job.MaxParallel, b.total)),
-		"job-index": float64(index), "job-total": float64(b.total),
+		"fail-fast": job.FailFast, "max-parallel": float64(cmp.Or(job.MaxParallel, total)),
+		"job-index": float64(index), "job-total": float64(total),
 	}
 	b.env.Contexts["strategy"] = leg.Strategy
-	for _, fill := range []func(*ci.Job) error{b.machine, b.container, b.services, b.declared, b.steps} {
-		if err := fill(&job); err != nil {
-			return job, err
-		}
-	}
+	b.machine(&job)
+	b.containers(&job)
+	paths := cmp.Or(child(b.node, "env", PathsVariable), child(b.root, "env", PathsVariable))
+	job.Paths = strings.Fields(b.text(paths, PathsVariable))
+	b.steps(&job)
 	job.Tools = b.tools(leg.Steps)
-	if index == 0 {
+	if index == 0 && b.err == nil {
 		b.noticeJob()
 	}
 	if environment := child(b.node, "environment"); environment != nil {
-		job.NoCache = "it deploys to " + b.show(cmp.Or(environment.Value, value(child(environment, "name"))))
+		job.NoCache = "it deploys to " + b.show(cmp.Or(environment.Value, value(environment, "name")))
 	}
-	return job, nil
+	return job
+}
+
+// setting returns the value of a key of the job.
+func (b *builder) setting(key string) any {
+	return b.evaluate(b.env, child(b.node, key), key+" of "+b.id)
+}
+
+// text evaluates a scalar as it is written: 1.10 stays 1.10.
+func (b *builder) text(node *yaml.Node, what string) string {
+	text, err := b.env.Text(value(node))
+	b.failed(node, what+" of "+b.id, err)
+	return text
 }
 
 // name returns the name of the leg on GitHub.
 func (b *builder) name(c combination, key string) string {
-	name := value(child(b.node, "name"))
+	name := value(b.node, "name")
 	if name == "" {
 		return key
 	}
@@ -131,24 +142,14 @@ func (b *builder) needs() []string {
 }
 
 // bounds sets the limits of the leg: timeout, concurrency and so on.
-func (b *builder) bounds(job *ci.Job) (err error) {
+func (b *builder) bounds(job *ci.Job) {
 	if failFast, has := b.strategy["fail-fast"]; has {
 		job.FailFast = expression.Truthy(failFast)
 	}
 	job.MaxParallel = int(positive(b.strategy["max-parallel"]))
-	for key, set := range map[string]func(value any){
-		"continue-on-error": func(value any) { job.ContinueOnError = expression.Truthy(value) },
-		"timeout-minutes":   func(value any) { job.Timeout = time.Duration(positive(value) * float64(time.Minute)) },
-	} {
-		node := child(b.node, key)
-		value, err := b.env.Node(node)
-		if err != nil {
-			return b.because(node, key+" of "+b.id, err)
-		}
-		set(value)
-	}
-	job.Concurrency, _, err = b.concurrency(b.node, b.env)
-	return err
+	job.ContinueOnError = expression.Truthy(b.setting("continue-on-error"))
+	job.Timeout = time.Duration(positive(b.setting("timeout-minutes")) * float64(time.Minute))
+	job.Concurrency, _ = b.concurrency()
 }
 
 // positive returns a value as a number, or 0.
@@ -158,19 +159,6 @@ func positive(value any) float64 {
 		return 0
 	}
 	return n
-}
-
-// services sets the services as far as they are known. The runner evaluates them again with secrets and the results of
-// other jobs.
-func (b *builder) services(job *ci.Job) (err error) {
-	node := child(b.node, "services")
-	if job.Services, err = Services(node, b.during()); err != nil {
-		return b.because(node, "the services of "+b.id, err)
-	}
-	for _, service := range job.Services {
-		b.mounts(job, "services", service.Volumes)
-	}
-	return nil
 }
 
 // Services evaluates the services of a job.
@@ -197,34 +185,23 @@ func Services(node *yaml.Node, env *expression.Env) (list []ci.Service, err erro
 	return list, nil
 }
 
-// declared sets the files that the job declares to read.
-func (b *builder) declared(job *ci.Job) error {
-	node := cmp.Or(child(child(b.node, "env"), PathsVariable), child(child(b.root, "env"), PathsVariable))
-	globs, err := b.env.Text(value(node))
-	if err != nil {
-		return b.because(node, PathsVariable+" of "+b.id, err)
-	}
-	job.Paths = strings.Fields(globs)
-	return nil
-}
-
 // steps adds the steps, with the job's defaults for scripts.
-func (b *builder) steps(job *ci.Job) (err error) {
-	leg := job.Work.(*Leg)
-	if leg.Steps, err = Steps(child(b.node, "steps")); err != nil {
-		return b.invalid(b.line(b.id), "%s: %s", b.id, err)
+func (b *builder) steps(job *ci.Job) {
+	steps, err := Steps(child(b.node, "steps"))
+	if err != nil && b.err == nil {
+		b.err = b.invalid(b.line(b.id), "%s: %s", b.id, err)
 	}
-	own, common := child(child(b.node, "defaults"), "run"), child(child(b.root, "defaults"), "run")
-	for i := range leg.Steps {
-		step := &leg.Steps[i]
+	orDefault := func(own, key string) string {
+		return cmp.Or(own, value(b.node, "defaults", "run", key), value(b.root, "defaults", "run", key))
+	}
+	for i, step := range steps {
 		job.Steps = append(job.Steps, b.show(step.Title()))
 		if step.Run != "" {
-			const folder = "working-directory"
-			step.Shell = cmp.Or(step.Shell, value(child(own, "shell")), value(child(common, "shell")))
-			step.WorkingDirectory = cmp.Or(step.WorkingDirectory, value(child(own, folder)), value(child(common, folder)))
+			steps[i].Shell = orDefault(step.Shell, "shell")
+			steps[i].WorkingDirectory = orDefault(step.WorkingDirectory, "working-directory")
 		}
 	}
-	return nil
+	job.Work.(*Leg).Steps = steps
 }
 
 // tools returns the versions that setup steps request.
@@ -236,8 +213,8 @@ func (b *builder) tools(steps []Step) map[string]string {
 		if !is {
 			continue
 		}
-		version := value(child(&step.With, tool+"-version"))
-		if file := value(child(&step.With, tool+"-version-file")); version == "" && file != "" {
+		version := value(&step.With, tool+"-version")
+		if file := value(&step.With, tool+"-version-file"); version == "" && file != "" {
 			content, err := os.ReadFile(filepath.Join(b.repo, b.show(file)))
 			if err == nil {
 				version = VersionIn(tool, file, string(content))

@@ -2,7 +2,6 @@ package workflow
 
 import (
 	"cmp"
-	"errors"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,12 +15,12 @@ import (
 )
 
 // machine marks legs that this machine cannot run as GitHub would. This host stands for any Linux runner.
-func (b *builder) machine(job *ci.Job) error {
+func (b *builder) machine(job *ci.Job) {
 	if uses := child(b.node, "uses"); uses != nil {
 		if !strings.HasPrefix(uses.Value, "./") {
 			b.notHere(job, "uses", "%s calls %s, a workflow of another repository", b.id, uses.Value)
 		}
-		return nil
+		return
 	}
 	for _, key := range []string{"runs-on", "container"} {
 		if name := b.missingVariable(child(b.node, key)); name != "" {
@@ -36,11 +35,7 @@ func (b *builder) machine(job *ci.Job) error {
 			}
 		}
 	}
-	labels := child(b.node, "runs-on")
-	value, err := b.env.Node(labels)
-	if err != nil {
-		return b.because(labels, "runs-on of "+b.id, err)
-	}
+	value := b.setting("runs-on")
 	if group, is := value.(map[string]any); is {
 		if name := expression.String(group["group"]); name != "" && b.options.Labels[name] != Here {
 			job.Elsewhere = b.options.Labels[name] == Elsewhere
@@ -62,23 +57,20 @@ func (b *builder) machine(job *ci.Job) error {
 			b.notHere(job, "runs-on", message, job.Key, label, runtime.GOOS, runtime.GOARCH)
 		}
 	}
-	return nil
 }
 
-// container sets the image in which the leg's steps run.
-func (b *builder) container(job *ci.Job) (err error) {
-	container := child(b.node, "container")
-	volumes, image := child(container, "volumes"), cmp.Or(child(container, "image"), container)
-	mounted, err := b.during().Node(volumes)
-	if err != nil {
-		return b.because(volumes, "volumes of "+b.id, err)
+// containers sets the image in which the leg's steps run, and its services as far as they are known. The runner
+// evaluates them again with secrets and the results of other jobs.
+func (b *builder) containers(job *ci.Job) {
+	container, services := child(b.node, "container"), child(b.node, "services")
+	b.mounts(job, "container", expression.List(b.evaluate(b.during(), child(container, "volumes"), "volumes of "+b.id)))
+	job.Container = strings.TrimPrefix(b.text(cmp.Or(child(container, "image"), container), "container"), "docker://")
+	var err error
+	job.Services, err = Services(services, b.during())
+	b.failed(services, "the services of "+b.id, err)
+	for _, service := range job.Services {
+		b.mounts(job, "services", service.Volumes)
 	}
-	b.mounts(job, "container", expression.List(mounted))
-	if job.Container, err = b.env.Text(value(image)); err != nil {
-		return b.because(image, "container of "+b.id, err)
-	}
-	job.Container = strings.TrimPrefix(job.Container, "docker://")
-	return nil
 }
 
 // mounts marks the job if a folder that it mounts is not on this machine. The engine would mount an empty one.
@@ -94,9 +86,9 @@ func (b *builder) mounts(job *ci.Job, key string, volumes []string) {
 var variable = regexp.MustCompile(`\bvars\.([A-Za-z_][A-Za-z0-9_]*)`)
 
 // missingVariable returns the first variable of GitHub that a value mentions and that has no value here.
-func (r *reader) missingVariable(node *yaml.Node) string {
+func (f *file) missingVariable(node *yaml.Node) string {
 	for _, found := range variable.FindAllStringSubmatch(text(node), -1) {
-		if _, has := r.options.Variables[found[1]]; !has {
+		if _, has := f.options.Variables[found[1]]; !has {
 			return found[1]
 		}
 	}
@@ -125,5 +117,3 @@ func Architecture() string {
 	names := map[string]string{"amd64": "X64", "arm64": "ARM64", "386": "X86", "arm": "ARM"}
 	return cmp.Or(names[runtime.GOARCH], runtime.GOARCH)
 }
-
-func isLater(err error) bool { return errors.Is(err, expression.ErrLater) }

@@ -1,6 +1,7 @@
 package workflow
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -29,11 +30,8 @@ func combinations(value any, node *yaml.Node) ([]combination, error) {
 		return nil, fmt.Errorf("the matrix is %s, not a mapping", expression.String(value))
 	}
 	include, err := filters(matrix["include"], "include")
-	if err != nil {
-		return nil, err
-	}
-	exclude, err := filters(matrix["exclude"], "exclude")
-	if err != nil {
+	exclude, excludeErr := filters(matrix["exclude"], "exclude")
+	if err = cmp.Or(err, excludeErr); err != nil {
 		return nil, err
 	}
 	keys := slices.DeleteFunc(inFile(node, matrix), func(key string) bool { return key == "include" || key == "exclude" })
@@ -59,12 +57,7 @@ func combinations(value any, node *yaml.Node) ([]combination, error) {
 
 // inFile returns the keys of a mapping in the order of the file, or sorted if an expression provides them.
 func inFile(node *yaml.Node, values map[string]any) []string {
-	var keys []string
-	for key := range pairs(node) {
-		if _, has := values[key]; has {
-			keys = append(keys, key)
-		}
-	}
+	keys := slices.DeleteFunc(words(node), func(key string) bool { _, has := values[key]; return !has })
 	if len(keys) < len(values) {
 		return slices.Sorted(maps.Keys(values))
 	}
@@ -97,43 +90,32 @@ func product(keys []string, matrix map[string]any) ([]combination, error) {
 // included adds the values of each include to the legs that it does not contradict. If there are none, it becomes a leg
 // of its own.
 func included(legs []combination, include []map[string]any, keys []string, node *yaml.Node) []combination {
-	originals := make([]map[string]any, len(legs))
-	for i, leg := range legs {
-		originals[i] = maps.Clone(leg.values)
-	}
+	originals := legs
 	for i, values := range include {
-		filter, extra, matched := map[string]any{}, maps.Clone(values), false
-		for _, key := range keys {
-			if value, has := values[key]; has {
-				filter[key] = value
-				delete(extra, key)
+		filter, extra, matched := map[string]any{}, map[string]any{}, false
+		var order *yaml.Node
+		if list := items(node); i < len(list) {
+			order = list[i]
+		}
+		var first, last []string // keys of the matrix come first in the name
+		for _, key := range inFile(order, values) {
+			if slices.Contains(keys, key) {
+				filter[key], first = values[key], append(first, key)
+			} else {
+				extra[key], last = values[key], append(last, key)
 			}
 		}
-		for leg, original := range originals {
-			if matches(original, filter) {
+		for _, leg := range originals {
+			if matches(leg.values, filter) {
 				matched = true
-				maps.Copy(legs[leg].values, extra)
+				maps.Copy(leg.values, extra)
 			}
 		}
 		if !matched {
-			shown := inFile(nil, values)
-			if list := items(node); i < len(list) {
-				shown = inFile(list[i], values)
-			}
-			slices.SortStableFunc(shown, func(a, b string) int { // keys of the matrix come first
-				return rank(filter, a) - rank(filter, b)
-			})
-			legs = append(legs, combination{maps.Clone(values), shown})
+			legs = append(legs, combination{maps.Clone(values), append(first, last...)})
 		}
 	}
 	return legs
-}
-
-func rank(first map[string]any, key string) int {
-	if _, is := first[key]; is {
-		return 0
-	}
-	return 1
 }
 
 // matches reports whether a value has all values of a filter. They are compared as with ==: '20' is 20.

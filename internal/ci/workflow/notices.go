@@ -44,8 +44,7 @@ func (f *file) notice() {
 }
 
 func (f *file) permissions(node *yaml.Node) {
-	permissions := child(node, "permissions")
-	if token := child(permissions, "id-token"); token != nil && token.Value == "write" {
+	if permissions := child(node, "permissions"); value(permissions, "id-token") == "write" {
 		f.noticeKey(permissions, "id-token", "GitHub issues an OIDC token on request; locally there is none")
 	}
 	f.noticeKey(node, "permissions", "GitHub gives the job a token with these permissions; locally there is none")
@@ -73,33 +72,15 @@ func (b *builder) noticeJob() {
 		b.noticeKey(service, "credentials", credentials)
 	}
 	for _, step := range items(child(b.node, "steps")) {
-		if uses := child(step, "uses"); uses == nil || !strings.HasPrefix(uses.Value, "actions/checkout@") {
+		if !strings.HasPrefix(value(step, "uses"), "actions/checkout@") {
 			continue
 		}
-		for _, input := range [][2]string{
-			{"submodules", "GitHub fetches submodules; locally their folders stay empty"},
-			{"lfs", "GitHub fetches large files; locally they are copied from the working tree"},
-		} {
-			if value := child(child(step, "with"), input[0]); value != nil && value.Value != "false" {
-				b.noticeKey(child(step, "with"), input[0], input[1])
-			}
+		with := child(step, "with")
+		if value(with, "submodules") != "false" {
+			b.noticeKey(with, "submodules", "GitHub fetches submodules; locally their folders stay empty")
+		}
+		if value(with, "lfs") != "false" {
+			b.noticeKey(with, "lfs", "GitHub fetches large files; locally they are copied from the working tree")
 		}
 	}
-}
-
-// lineWith returns the line of the first value that contains one of the mentions, or 0.
-func lineWith(node *yaml.Node, mentions ...string) int {
-	if node = resolved(node); node == nil {
-		return 0
-	}
-	mentioned := func(name string) bool { return strings.Contains(node.Value, name) }
-	if node.Kind == yaml.ScalarNode && slices.ContainsFunc(mentions, mentioned) {
-		return node.Line
-	}
-	for _, c := range node.Content {
-		if line := lineWith(c, mentions...); line > 0 {
-			return line
-		}
-	}
-	return 0
 }

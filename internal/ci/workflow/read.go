@@ -9,11 +9,8 @@
 package workflow
 
 import (
-	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"gopkg.in/yaml.v3"
 
@@ -73,30 +70,25 @@ type Leg struct {
 
 // Expand returns the legs of a job whose definition depends on results of other jobs. The Env has these results.
 func (l *Leg) Expand(env *expression.Env) (*ci.Plan, error) {
-	r, f := *l.file.reader, *l.file
-	r.plan = &ci.Plan{}
-	f.reader, f.known = &r, map[string]any{"needs": env.Contexts["needs"], "inputs": env.Contexts["inputs"]}
+	f := *l.file
+	f.plan, f.known = &ci.Plan{}, map[string]any{"needs": env.Contexts["needs"], "inputs": env.Contexts["inputs"]}
 	var err error
-	r.plan.Jobs, err = f.expand(l.ID)
-	return r.plan, err
+	f.plan.Jobs, err = f.expand(l.ID)
+	return f.plan, err
 }
 
 // Find returns the paths of the repository's workflow files, relative to its root.
-func Find(repo string) ([]string, error) {
+func Find(repo string) []string {
+	const folder = ".github/workflows/"
 	var files []string
-	for _, pattern := range []string{"*.yml", "*.yaml"} {
-		found, err := fs.Glob(os.DirFS(repo), ".github/workflows/"+pattern)
-		if err != nil {
-			return nil, fmt.Errorf("find workflows in %s: %w", repo, err)
-		}
-		for _, file := range found {
-			if info, err := os.Stat(filepath.Join(repo, file)); err == nil && info.Mode().IsRegular() {
-				files = append(files, file)
-			}
+	all, _ := os.ReadDir(filepath.Join(repo, folder)) // a repository without it has no workflows
+	for _, entry := range all {
+		info, err := os.Stat(filepath.Join(repo, folder, entry.Name()))
+		if ext := filepath.Ext(entry.Name()); err == nil && info.Mode().IsRegular() && (ext == ".yml" || ext == ".yaml") {
+			files = append(files, folder+entry.Name())
 		}
 	}
-	slices.Sort(files)
-	return files, nil
+	return files
 }
 
 // Read returns the plan of a workflow.
@@ -113,17 +105,17 @@ func Read(repo, name string, o Options) (*ci.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &reader{repo: repo, options: o, plan: &ci.Plan{File: name, Name: source.Name, Event: o.Event}}
-	r.github = github(repo, source, o, inputs)
+	plan := &ci.Plan{File: name, Name: source.Name, Event: o.Event}
 	f := &file{
-		reader: r, Source: source, legs: map[string][]ci.Job{},
+		Source: source, repo: repo, options: o, plan: plan, github: github(repo, source, o, inputs),
 		known: map[string]any{"needs": expression.Later, "inputs": inputs},
 	}
 	f.notice()
-	r.plan.Concurrency, r.plan.CancelInProgress, err = f.concurrency(source.root, f.env())
-	if err != nil && !isLater(err) { // it depends on an input that is not given
-		return nil, err
+	whole := &builder{file: f, node: source.root, env: f.env()}
+	plan.Concurrency, plan.CancelInProgress = whole.concurrency()
+	if whole.err != nil && !isLater(whole.err) { // it depends on an input that is not given
+		return nil, whole.err
 	}
-	r.plan.Jobs, err = f.read()
-	return r.plan, err
+	plan.Jobs, err = f.read()
+	return plan, err
 }

@@ -59,8 +59,7 @@ func TestFindListsTheWorkflows(t *testing.T) {
 			".github/workflows/deep/c.yml": "",
 		},
 	)
-	files, err := workflow.Find(repo)
-	require.NoError(t, err)
+	files := workflow.Find(repo)
 	require.Equal(t, []string{".github/workflows/b.yaml", file}, files)
 }
 
@@ -121,6 +120,18 @@ jobs:
 	}, late)
 }
 
+func TestRead_ResolvesAliases(t *testing.T) {
+	plan := read(t, `on: push
+jobs:
+  a: &job {runs-on: &label ubuntu-latest, name: *label, steps: [&step {run: x}, *step]} # a remark
+  b: *job
+`, nil)
+	require.Equal(t, "ubuntu-latest", plan.Jobs[1].Name)
+	require.Equal(t, []string{"Run x", "Run x"}, plan.Jobs[1].Steps)
+	require.Equal(t, plan.Jobs[0].Definition, plan.Jobs[1].Definition)
+	require.NotRegexp(t, "[&*#]", plan.Jobs[1].Definition)
+}
+
 func TestRead_NeedsAllLegsOfAJob(t *testing.T) {
 	plan := read(t, "on: push\njobs:\n  a: {strategy: {matrix: {v: [1, 2]}}, "+step+"}\n  b: {needs: a, "+step+"}\n", nil)
 	require.Equal(t, []string{"a (1)", "a (2)"}, plan.Jobs[2].Needs)
@@ -176,6 +187,10 @@ func TestRead_ReportsErrorsWithTheirLine(t *testing.T) {
 		"no YAML": {
 			"on: push\njobs: [\n",
 			"ci.yml:2: ",
+		},
+		"an anchor that contains itself": {
+			"on: push\njobs:\n  a:\n    strategy: {matrix: {v: &v [*v]}}\n" + rest,
+			"ci.yml:4: line 4: the anchor v contains itself",
 		},
 		"no mapping": {
 			"just text",

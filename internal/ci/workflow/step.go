@@ -24,6 +24,9 @@ type Step struct {
 
 // Steps decodes a list of steps.
 func Steps(node *yaml.Node) ([]Step, error) {
+	if node != nil && node.Alias != nil { // an action.yml keeps its aliases
+		node = node.Alias
+	}
 	list := items(node)
 	steps, count := make([]Step, len(list)), map[string]int{}
 	for i, one := range list {
