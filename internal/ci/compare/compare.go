@@ -138,7 +138,7 @@ func (c *Comparison) number() {
 	for _, of := range []func(Row) *Side{func(r Row) *Side { return r.Local }, func(r Row) *Side { return r.Remote }} {
 		var ran []*Side
 		for _, row := range c.Jobs {
-			if s := of(row); s != nil && s.ran() {
+			if s := of(row); s.ran() {
 				ran = append(ran, s)
 			}
 		}
@@ -151,18 +151,16 @@ func (c *Comparison) number() {
 
 // ran reports whether the job ran in this run, so that its times are comparable.
 func (s *Side) ran() bool {
-	return !s.started.IsZero() && !s.Cached && s.Conclusion != ci.Skipped
+	return s != nil && !s.started.IsZero() && !s.Cached && s.Conclusion != ci.Skipped
 }
 
 func (c *Comparison) judge() {
 	for _, row := range c.Jobs {
 		c.sides(row.Name, "", row.Local, row.Remote)
-		if row.Local == nil || row.Remote == nil || row.Local.Conclusion == ci.Skipped ||
-			row.Remote.Conclusion == ci.Skipped {
-			continue
-		}
-		for _, s := range row.Steps {
-			c.sides(row.Name, s.Name, s.Local, s.Remote)
+		for _, s := range row.Steps { // only jobs of both sides have steps
+			if row.Local.Conclusion != ci.Skipped && row.Remote.Conclusion != ci.Skipped {
+				c.sides(row.Name, s.Name, s.Local, s.Remote)
+			}
 		}
 	}
 	c.order()
@@ -177,46 +175,41 @@ func (c *Comparison) sides(job, step string, local, remote *Side) {
 	if step != "" {
 		what = fmt.Sprintf("the step %q of %s", step, job)
 	}
+	d := Difference{Kind: Missing, Job: job, Step: step}
 	switch {
 	case local == nil:
-		c.differ(Missing, job, step, "%s is only on the remote (%s)", what, ended(remote))
+		d.Text = fmt.Sprintf("%s is only on the remote (%s)", what, ended(remote))
 	case remote == nil:
-		c.differ(Missing, job, step, "%s is only here (%s)", what, ended(local))
-	case local.Conclusion != remote.Conclusion:
-		c.differ(Conclusions, job, step, "%s ended as %s here and as %s on the remote", what, ended(local), ended(remote))
+		d.Text = fmt.Sprintf("%s is only here (%s)", what, ended(local))
+	case local.Conclusion == remote.Conclusion:
+		return
+	default:
+		d.Kind = Conclusions
+		d.Text = fmt.Sprintf("%s ended as %s here and as %s on the remote", what, ended(local), ended(remote))
 	}
+	c.Differences = append(c.Differences, d)
 }
 
-func ended(s *Side) string {
-	if s.Conclusion == "" {
-		return "not ended"
-	}
-	return string(s.Conclusion)
-}
-
-func (c *Comparison) differ(kind, job, step, format string, args ...any) {
-	c.Differences = append(c.Differences, Difference{kind, job, step, fmt.Sprintf(format, args...)})
-}
+func ended(s *Side) string { return cmp.Or(string(s.Conclusion), "not ended") }
 
 // order adds a difference for each pair of jobs that ran one after the other, but in opposite order
 // on the two sides. Jobs that overlap have no order.
 func (c *Comparison) order() {
 	for i, a := range c.Jobs {
 		for _, b := range c.Jobs[i+1:] {
-			if !bothRan(a) || !bothRan(b) {
-				continue
-			}
 			first, second := a, b
 			if before(b.Local, a.Local) {
 				first, second = b, a
 			}
 			if before(first.Local, second.Local) && before(second.Remote, first.Remote) {
-				c.differ(Order, first.Name, "", "here %s ran before %s, on the remote after it", first.Name, second.Name)
+				text := fmt.Sprintf("here %s ran before %s, on the remote after it", first.Name, second.Name)
+				c.Differences = append(c.Differences, Difference{Kind: Order, Job: first.Name, Text: text})
 			}
 		}
 	}
 }
 
-func bothRan(r Row) bool { return r.Local != nil && r.Remote != nil && r.Local.ran() && r.Remote.ran() }
-
-func before(a, b *Side) bool { return !a.ended.After(b.started) && a.started.Before(b.started) }
+// before reports whether both ran, and a ended before b started.
+func before(a, b *Side) bool {
+	return a.ran() && b.ran() && !a.ended.After(b.started) && a.started.Before(b.started)
+}

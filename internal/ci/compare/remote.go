@@ -84,24 +84,17 @@ func lastAttempts(entries []entry) []entry {
 
 func (e entry) step() ci.StepResult {
 	return ci.StepResult{
-		Name: e.Name, Conclusion: conclusion(e.Conclusion),
+		Name: e.Name, Conclusion: conclusions[strings.ToLower(e.Conclusion)],
 		Started: cmp.Or(e.StartedAt, e.GHStartedAt), Ended: cmp.Or(e.CompletedAt, e.GHCompletedAt),
 	}
 }
 
-// conclusion maps GitHub's conclusions to the four of package ci.
-func conclusion(word string) ci.Conclusion {
-	switch strings.ToLower(word) {
-	case "success", "neutral":
-		return ci.Success
-	case "failure", "timed_out", "startup_failure", "action_required":
-		return ci.Failure
-	case "cancelled", "stale":
-		return ci.Cancelled
-	case "skipped":
-		return ci.Skipped
-	}
-	return "" // it has not ended
+// conclusions maps GitHub's conclusions to the four of package ci. A job with another one has not ended.
+var conclusions = map[string]ci.Conclusion{
+	"success": ci.Success, "neutral": ci.Success,
+	"failure": ci.Failure, "timed_out": ci.Failure, "startup_failure": ci.Failure, "action_required": ci.Failure,
+	"cancelled": ci.Cancelled, "stale": ci.Cancelled,
+	"skipped": ci.Skipped,
 }
 
 // isRunnerStep reports whether the runner added the step, and not the workflow.

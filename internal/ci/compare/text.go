@@ -3,7 +3,6 @@ package compare
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/paws360/pawskind/internal/ci"
 )
@@ -12,29 +11,25 @@ import (
 func (c Comparison) Table() [][]string {
 	rows := [][]string{{"", "JOB", "HERE", "REMOTE", "TIME HERE", "TIME REMOTE", "ORDER"}}
 	for _, r := range c.Jobs {
-		differs := c.differs(r.Name)
-		rows = append(rows, cells(differs, r.Name, r.Local, r.Remote, orders(r)))
+		differs := slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.Job == r.Name && d.Kind != Order })
+		rows = append(rows, append(cells(differs, r.Name, r.Local, r.Remote), r.Local.order()+"/"+r.Remote.order()))
 		if !differs {
 			continue
 		}
 		for _, s := range r.Steps {
 			same := s.Local != nil && s.Remote != nil && s.Local.Conclusion == s.Remote.Conclusion
-			rows = append(rows, cells(!same, "  "+s.Name, s.Local, s.Remote, ""))
+			rows = append(rows, append(cells(!same, "  "+s.Name, s.Local, s.Remote), ""))
 		}
 	}
 	return rows
 }
 
-func (c Comparison) differs(job string) bool {
-	return slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.Job == job && d.Kind != Order })
-}
-
-func cells(differs bool, name string, local, remote *Side, order string) []string {
+func cells(differs bool, name string, local, remote *Side) []string {
 	sign := "="
 	if differs {
 		sign = "!"
 	}
-	return []string{sign, name, local.word(), remote.word(), local.took(), remote.took(), order}
+	return []string{sign, name, local.word(), remote.word(), local.took(), remote.took()}
 }
 
 func (s *Side) word() string {
@@ -54,14 +49,9 @@ func (s *Side) took() string {
 	return fmt.Sprintf("%.1fs", s.Seconds)
 }
 
-func orders(r Row) string {
-	var parts []string
-	for _, s := range []*Side{r.Local, r.Remote} {
-		if s == nil || s.Order == 0 {
-			parts = append(parts, "-")
-		} else {
-			parts = append(parts, fmt.Sprint(s.Order))
-		}
+func (s *Side) order() string {
+	if s == nil || s.Order == 0 {
+		return "-"
 	}
-	return strings.Join(parts, "/")
+	return fmt.Sprint(s.Order)
 }

@@ -106,24 +106,19 @@ func (w *writer) table(r ci.Result) {
 
 // tally counts the jobs by result.
 func tally(jobs []ci.JobResult) string {
+	words := map[state]string{state(ci.Success): "ran", state(ci.Failure): "failed"}
 	counts := map[string]int{}
 	for _, j := range jobs {
-		switch {
-		case j.Cached != "":
-			counts["cached"]++
-		case j.NotHere:
+		if st := stateOf(j.Conclusion, j.Cached); j.NotHere {
 			counts["not run here"]++
-		default:
-			counts[string(j.Conclusion)]++
+		} else {
+			counts[cmp.Or(words[st], string(st))]++
 		}
 	}
 	var parts []string
-	for _, kind := range []struct{ key, word string }{
-		{"success", "ran"}, {"cached", "cached"}, {"failure", "failed"}, {"cancelled", "cancelled"}, {"skipped", "skipped"},
-		{"not run here", "not run here"},
-	} {
-		if n := counts[kind.key]; n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, kind.word))
+	for _, word := range []string{"ran", "cached", "failed", "cancelled", "skipped", "not run here"} {
+		if counts[word] > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", counts[word], word))
 		}
 	}
 	return cmp.Or(strings.Join(parts, ", "), "no jobs")

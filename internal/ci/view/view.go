@@ -36,39 +36,32 @@ type View struct {
 }
 
 // New returns a view that prints to out.
-func New(out io.Writer, style Style) *View { return newWith(out, style, time.Now) }
-
-func newWith(out io.Writer, style Style, now func() time.Time) *View {
-	return &View{out: out, style: style, now: now}
-}
+func New(out io.Writer, style Style) *View { return &View{out: out, style: style, now: time.Now} }
 
 // Live updates the times of running steps until stop is called. Without a terminal, it reports long
 // steps once a minute instead.
 func (v *View) Live() (stop func()) {
-	if v.style.Quiet {
-		return func() {}
-	}
 	every, show := 200*time.Millisecond, v.draw
 	if !v.style.Terminal {
 		every, show = remindEvery, v.remind
 	}
-	done, ended := make(chan struct{}), make(chan struct{})
-	go func() {
-		defer close(ended)
-		ticker := time.NewTicker(every)
-		defer ticker.Stop()
-		for {
-			select {
-			case <-done:
-				return
-			case <-ticker.C:
-				v.mu.Lock()
-				show()
-				v.mu.Unlock()
-			}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	var timer *time.Timer
+	timer = time.AfterFunc(every, func() {
+		v.mu.Lock()
+		defer v.mu.Unlock()
+		if timer != nil && !v.style.Quiet {
+			show()
+			timer.Reset(every)
 		}
-	}()
-	return sync.OnceFunc(func() { close(done); <-ended; v.Clear() })
+	})
+	return func() {
+		v.mu.Lock()
+		defer v.mu.Unlock()
+		timer = nil
+		v.clear()
+	}
 }
 
 // Handle prints an event. It is a ci.EventHandler.
@@ -96,13 +89,7 @@ func (v *View) Handle(e ci.Event) {
 	}
 }
 
-// Clear removes the tree from the terminal until the next event.
-func (v *View) Clear() {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	v.clear()
-}
-
+// clear removes the tree from the terminal until the next event.
 func (v *View) clear() {
 	if v.drawn > 0 {
 		_, _ = fmt.Fprintf(v.out, "\x1b[%dA\r\x1b[J", v.drawn)

@@ -91,7 +91,8 @@ func story() []ci.Event {
 func show(style Style, events []ci.Event) (*View, *bytes.Buffer) {
 	time.Local = time.UTC
 	var out bytes.Buffer
-	v := newWith(&out, style, func() time.Time { return at(9) })
+	v := New(&out, style)
+	v.now = func() time.Time { return at(9) }
 	for _, e := range events {
 		v.Handle(e)
 	}
