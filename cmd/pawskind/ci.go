@@ -41,13 +41,13 @@ a job, 130 after Ctrl-C.`,
 			if len(args) > 0 {
 				o.Workflow = args[0]
 			}
-			o.Inputs = map[string]string{}
+			o.Trigger.Inputs = map[string]string{}
 			for _, input := range inputs {
 				name, value, found := strings.Cut(input, "=")
 				if !found {
 					return usage(fmt.Errorf("--input is %q and must be NAME=VALUE", input))
 				}
-				o.Inputs[name] = value
+				o.Trigger.Inputs[name] = value
 			}
 			return app.CI(c.Context(), o)
 		}),
@@ -63,9 +63,11 @@ a job, 130 after Ctrl-C.`,
 	f.BoolVar(&o.Strict, "strict", false, "fail if the workflow uses something that cannot run locally")
 	f.StringVar(&o.Runner, "runner", "host", "where jobs run: host or container")
 	f.StringVar(&o.Image, "image", runner.DefaultImage, "with --runner container: image of jobs that name none")
-	f.StringVar(&o.Services, "services", "environment", "where services run: environment (the running stack) or container")
 	f.StringVar(
-		&o.Event,
+		&o.ServicesFrom, "services", "environment", "where services run: environment (the running stack) or container",
+	)
+	f.StringVar(
+		&o.Trigger.Event,
 		"event",
 		"",
 		"event that starts the workflow (default: push, or the first that the workflow names)",

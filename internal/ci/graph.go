@@ -1,6 +1,9 @@
 package ci
 
-import "slices"
+import (
+	"maps"
+	"slices"
+)
 
 // Ancestors returns the keys of the direct and indirect needs of the given legs.
 func (p *Plan) Ancestors(keys map[string]bool) map[string]bool {
@@ -24,12 +27,9 @@ func (p *Plan) Dependants(keys map[string]bool) map[string]bool {
 
 // Replace returns a plan with other legs in place of one. All that needed it need all of them.
 func (p *Plan) Replace(key string, legs []Job) *Plan {
-	known, keys := map[string]bool{}, []string{}
-	for _, j := range legs {
-		known[j.Key], keys = true, append(keys, j.Key)
-	}
-	for _, j := range p.Jobs {
-		known[j.Key] = j.Key != key || known[key]
+	var keys []string
+	for _, leg := range legs {
+		keys = append(keys, leg.Key)
 	}
 	changed := *p
 	changed.Jobs = nil
@@ -42,9 +42,8 @@ func (p *Plan) Replace(key string, legs []Job) *Plan {
 			continue
 		}
 		for _, leg := range legs {
-			own := slices.DeleteFunc(slices.Clone(leg.Needs), func(need string) bool {
-				return !known[need] || slices.Contains(j.Needs, need)
-			})
+			// Its other needs are those of the job, with the keys that they had when the file was read.
+			own := slices.DeleteFunc(slices.Clone(leg.Needs), func(need string) bool { return !slices.Contains(keys, need) })
 			leg.Needs = slices.Concat(j.Needs, own)
 			changed.Jobs = append(changed.Jobs, leg)
 		}
@@ -54,17 +53,12 @@ func (p *Plan) Replace(key string, legs []Job) *Plan {
 
 func reach(next map[string][]string, from map[string]bool) map[string]bool {
 	found := map[string]bool{}
-	var visit func(key string)
-	visit = func(key string) {
-		for _, n := range next[key] {
-			if !found[n] {
-				found[n] = true
-				visit(n)
+	for open := slices.Collect(maps.Keys(from)); len(open) > 0; open = open[1:] {
+		for _, key := range next[open[0]] {
+			if !found[key] {
+				found[key], open = true, append(open, key)
 			}
 		}
-	}
-	for key := range from {
-		visit(key)
 	}
 	return found
 }

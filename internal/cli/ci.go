@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -27,19 +28,11 @@ import (
 
 // CIOptions control a run of a workflow.
 type CIOptions struct {
-	Workflow, Event string
+	pipeline.Options
+	Workflow string
 	// EventPath is a file with the event's payload.
-	EventPath  string
-	Inputs     map[string]string
-	Jobs, From []string
-	// Alone takes the results of the jobs' dependencies from an earlier run.
-	Alone, NoCache, Strict bool
-	List, DryRun, Watch    bool
-	// Runner is host or container. Services is environment or container.
-	Runner, Services string
-	// Image is the image of jobs that name no container, if Runner is container.
-	Image    string
-	Parallel int
+	EventPath           string
+	List, DryRun, Watch bool
 }
 
 // CI runs a workflow of the repository on this machine.
@@ -48,42 +41,28 @@ func (a *App) CI(ctx context.Context, o CIOptions) error {
 		return err
 	}
 	githook.UnsetVariables()
-	p, err := a.pipeline(ctx)
+	p, err := pipelineOf(ctx, a)
 	if err != nil {
 		return err
 	}
-	file, err := p.Workflow(o.Workflow)
-	if err != nil {
+	if o.Workflow, err = p.Workflow(o.Workflow); err != nil {
 		return err
 	}
-	if o.List || o.DryRun {
-		return a.showPlan(p, file, o)
+	o.Trigger.Labels, o.Trigger.Variables = a.Config.CI.Labels, a.Config.CI.Variables
+	o.Trigger.Listing = o.List || o.DryRun
+	o.Engine = a.Config.Provider
+	if o.Watch && !o.Trigger.Listing {
+		return watchWorkflow(ctx, a, p, o)
 	}
-	if o.Watch {
-		return a.watch(ctx, p, file, o)
-	}
-	return a.runPlan(ctx, p, file, o)
+	return runWorkflow(ctx, a, p, o)
 }
 
 func (o CIOptions) check(format string) error {
-	for _, flag := range []struct {
-		name, value string
-		known       []string
-	}{
-		{"runner", o.Runner, []string{"host", "container"}},
-		{"services", o.Services, []string{"environment", "container"}},
-	} {
-		if !slices.Contains(flag.known, flag.value) {
-			return problem.New(
-				problem.Usage,
-				"--%s is %q and must be %s",
-				flag.name,
-				flag.value,
-				strings.Join(flag.known, " or "),
-			)
-		}
-	}
 	switch {
+	case o.Runner != "host" && o.Runner != "container":
+		return problem.New(problem.Usage, "--runner is %q and must be host or container", o.Runner)
+	case o.ServicesFrom != "environment" && o.ServicesFrom != "container":
+		return problem.New(problem.Usage, "--services is %q and must be environment or container", o.ServicesFrom)
 	case o.Alone && len(o.Jobs) == 0:
 		return problem.New(problem.Usage, "--alone needs --job")
 	case o.Parallel < 0:
@@ -94,31 +73,25 @@ func (o CIOptions) check(format string) error {
 	return nil
 }
 
-// pipeline returns the pipeline of the repository that contains the project.
-func (a *App) pipeline(ctx context.Context) (*pipeline.Pipeline, error) {
+// pipelineOf returns the pipeline of the repository that contains the project.
+func pipelineOf(ctx context.Context, a *App) (*pipeline.Pipeline, error) {
 	repo, err := githook.Repository(ctx, a.Config.Root)
 	if err != nil {
 		return nil, err
 	}
-	store, err := a.store()
+	store, err := runStore(a.Config)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.Config.Prepare(); err != nil { // git must ignore the folder, or each run would count as a change
-		return nil, err
-	}
 	return &pipeline.Pipeline{
-		Repo:    repo,
-		Store:   store,
-		State:   filepath.Join(a.Config.Local(), "ci"),
-		Version: a.Version,
-		Outputs: a.outputs(),
-	}, nil
+		Repo: repo, Store: store, State: filepath.Join(a.Config.Local(), "ci"), Version: a.Version,
+		Outputs: regularFiles(a.Out, a.Err),
+	}, a.Config.Prepare() // git must ignore the folder, or each run would count as a change
 }
 
-// outputs returns the regular files that this program's output is redirected to.
-func (a *App) outputs() (files []os.FileInfo) {
-	for _, w := range []io.Writer{a.Out, a.Err} {
+// regularFiles returns the files that outputs are redirected to.
+func regularFiles(outputs ...io.Writer) (files []os.FileInfo) {
+	for _, w := range outputs {
 		if file, is := w.(*os.File); is {
 			if info, err := file.Stat(); err == nil && info.Mode().IsRegular() {
 				files = append(files, info)
@@ -128,69 +101,35 @@ func (a *App) outputs() (files []os.FileInfo) {
 	return files
 }
 
-// trigger returns what starts the workflow, and what GitHub knows about the repository.
-func (a *App) trigger(o CIOptions) (workflow.Options, error) {
-	payload, err := workflow.Payload(o.EventPath)
-	return workflow.Options{
-		Event: o.Event, Inputs: o.Inputs, Payload: payload, Labels: a.Config.CI.Labels, Variables: a.Config.CI.Variables,
-	}, err
-}
-
-func (a *App) showPlan(p *pipeline.Pipeline, file string, o CIOptions) error {
-	trigger, err := a.trigger(o)
+// runWorkflow reads the workflow as it is now, and lists or runs its jobs.
+func runWorkflow(ctx context.Context, a *App, p *pipeline.Pipeline, o CIOptions) (err error) {
+	if o.Trigger.Payload, err = workflow.Payload(o.EventPath); err != nil {
+		return err
+	}
+	plan, err := workflow.Read(p.Repo, o.Workflow, o.Trigger)
 	if err != nil {
 		return err
 	}
-	trigger.Listing = true
-	plan, err := workflow.Read(p.Repo, file, trigger)
-	if err != nil {
-		return err
+	if o.Trigger.Listing {
+		if plan, err = schedule.Selected(plan, o.Selection); err != nil {
+			return err
+		}
+		err = a.Show(plan, func(out io.Writer) { view.Plan(out, ciStyle(a.UI), *plan, o.DryRun) })
+		return cmp.Or(err, o.Refuse(plan.NotReproduced))
 	}
-	chosen, err := schedule.Selected(plan, o.selection())
-	if err != nil {
-		return err
-	}
-	if err := a.Show(chosen, func(out io.Writer) { view.Plan(out, a.ciStyle(), *chosen, o.DryRun) }); err != nil {
-		return err
-	}
-	if o.Strict {
-		return pipeline.Strict(plan.NotReproduced)
-	}
-	return nil
-}
-
-func (o CIOptions) selection() schedule.Selection {
-	return schedule.Selection{Jobs: o.Jobs, Alone: o.Alone, From: o.From}
-}
-
-func (a *App) runPlan(ctx context.Context, p *pipeline.Pipeline, file string, o CIOptions) error {
-	trigger, err := a.trigger(o)
-	if err != nil {
-		return err
-	}
-	plan, err := workflow.Read(p.Repo, file, trigger)
-	if err != nil {
-		return err
-	}
-	values, err := secrets.Read(a.Config.SecretsFile())
-	if err != nil {
+	if o.Secrets, err = secrets.Read(a.Config.SecretsFile()); err != nil {
 		return err
 	}
 	abort, done := secondInterrupt(ctx)
 	defer done()
-	options := pipeline.Options{
-		Trigger: trigger, Abort: abort, Selection: o.selection(), NoCache: o.NoCache, Strict: o.Strict,
-		Runner: o.Runner, ServicesFrom: o.Services, Parallel: o.Parallel, Secrets: values,
-		Services: a.ciServices(o.Services), Servers: databaseSettings(a.Config),
-		Engine: a.Config.Provider, Image: o.Image,
-	}
+	o.Abort, o.Services, o.Servers = abort, ciServices(a.Workspace, o.ServicesFrom), databaseSettings(a.Config)
 	if a.Format == JSON {
-		result, err := p.Run(ctx, options, plan, view.JSON(a.Out))
+		result, err := p.Run(ctx, o.Options, plan, view.JSON(a.Out))
 		return ciVerdict(ctx, result, err)
 	}
-	v := view.New(a.Err, a.ciStyle())
+	v := view.New(a.Err, ciStyle(a.UI))
 	stop := v.Live()
-	result, err := p.Run(ctx, options, plan, v.Handle)
+	result, err := p.Run(ctx, o.Options, plan, v.Handle)
 	stop()
 	if result.ID != "" {
 		v.Summary(a.Out, result)
@@ -219,75 +158,61 @@ func secondInterrupt(ctx context.Context) (<-chan struct{}, func()) {
 
 // ciVerdict returns an error unless the run passed or had nothing to do.
 func ciVerdict(ctx context.Context, r ci.Result, err error) error {
+	var failed, missing []string
+	for _, j := range r.Jobs {
+		if j.Conclusion.Failed() && !j.ContinueOnError {
+			failed = append(failed, j.Key)
+		} else if j.NotHere {
+			missing = append(missing, j.Key)
+		}
+	}
 	switch {
 	case err != nil:
 		return err
 	case ctx.Err() != nil:
 		return problem.New(problem.Interrupted, "interrupted: the run was stopped")
 	case r.Conclusion == ci.Incomplete:
-		return incomplete(r)
-	case !r.Conclusion.Failed():
-		return nil
+		const message = "this machine cannot run %s; no other job failed"
+		return problem.New(problem.RunsOnUnknown, message, strings.Join(missing, ", ")).
+			Do("See the reason of each job. " +
+				"Only for a label of another machine, set ci.labels in pawskind.yaml: LABEL: elsewhere")
+	case r.Conclusion.Failed():
+		const message = "run %s of %s: %s (%s)"
+		return problem.New(problem.RunFailed, message, r.ID, r.File, r.Conclusion, strings.Join(failed, ", "))
 	}
-	var failed []string
-	for _, j := range r.Jobs {
-		if j.Conclusion.Failed() && !j.ContinueOnError {
-			failed = append(failed, j.Key)
-		}
-	}
-	return problem.New(problem.RunFailed, "run %s of %s: %s (%s)", r.ID, r.File, r.Conclusion, strings.Join(failed, ", "))
+	return nil
 }
 
-// incomplete returns the error for a run that passed without some of its jobs.
-func incomplete(r ci.Result) error {
-	var missing []string
-	for _, j := range r.Jobs {
-		if j.NotHere {
-			missing = append(missing, j.Key)
-		}
-	}
-	const message = "this machine cannot run %s; no other job failed"
-	return problem.New(problem.RunsOnUnknown, message, strings.Join(missing, ", ")).
-		Do("See the reason of each job. " +
-			"Only for a label of another machine, set ci.labels in pawskind.yaml: LABEL: elsewhere")
-}
-
-// watchInterval is how often watch checks the files for changes.
+// watchInterval is how often watchWorkflow checks the files for changes.
 const watchInterval = 700 * time.Millisecond
 
-// watch runs the workflow after each change until it is interrupted. It also notices changes during
+// watchWorkflow runs the workflow after each change until it is interrupted. It also notices changes during
 // a run. The cache skips jobs that a change does not affect.
-func (a *App) watch(ctx context.Context, p *pipeline.Pipeline, file string, o CIOptions) error {
+func watchWorkflow(ctx context.Context, a *App, p *pipeline.Pipeline, o CIOptions) error {
 	for {
 		before, err := p.Fingerprint(ctx)
 		if err != nil {
 			return err
 		}
-		if err := a.runPlan(ctx, p, file, o); ctx.Err() != nil {
+		if err := runWorkflow(ctx, a, p, o); ctx.Err() != nil {
 			return err
 		} else if err != nil {
 			a.Fail(err)
 		}
 		a.Note("%s waiting for a change; Ctrl-C to stop", a.Symbol("…", "..."))
-		if err := p.Changed(ctx, before, watchInterval); err != nil {
-			if ctx.Err() != nil {
-				return problem.New(problem.Interrupted, "interrupted")
-			}
+		if err := p.Changed(ctx, before, watchInterval); ctx.Err() != nil {
+			return problem.New(problem.Interrupted, "interrupted")
+		} else if err != nil {
 			return err
 		}
 	}
 }
 
-func (a *App) ciStyle() view.Style {
+func ciStyle(ui *UI) view.Style {
 	s := view.Style{
-		Terminal: a.Redraws,
-		Symbols:  a.Symbols,
-		Colour:   a.Colour,
-		Quiet:    a.Quiet,
-		Verbose:  a.Verbose,
-		Width:    a.Width,
+		Terminal: ui.Redraws, Symbols: ui.Symbols, Colour: ui.Colour, Quiet: ui.Quiet, Verbose: ui.Verbose, Width: ui.Width,
 	}
-	if file, is := a.Err.(*os.File); is {
+	if file, is := ui.Err.(*os.File); is {
 		if _, height, err := term.GetSize(int(file.Fd())); err == nil {
 			s.Height = height
 		}
@@ -297,7 +222,7 @@ func (a *App) ciStyle() view.Style {
 
 // CIWorkflows returns the repository's workflows for shell completion.
 func (a *App) CIWorkflows() []string {
-	p, err := a.pipeline(context.Background())
+	p, err := pipelineOf(context.Background(), a)
 	if err != nil {
 		return nil
 	}
@@ -310,7 +235,7 @@ func (a *App) CIWorkflows() []string {
 
 // CIJobs returns the jobs of a workflow for shell completion.
 func (a *App) CIJobs(name string) []string {
-	p, err := a.pipeline(context.Background())
+	p, err := pipelineOf(context.Background(), a)
 	if err != nil {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/artifacts"
 	"github.com/paws360/pawskind/internal/githook"
+	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -33,28 +35,46 @@ type CIRun struct {
 	Folder     string        `json:"folder"`
 }
 
-// store returns the store of the project's runs. Without a pawskind.yaml, the root of the
+// runStore returns the store of the project's runs. Without a pawskind.yaml, the root of the
 // repository is the project.
-func (a *App) store() (*artifacts.Store, error) {
-	if a.Config.File == "" {
-		if repo, err := githook.Repository(context.Background(), a.Config.Root); err == nil {
-			a.Config.Root = repo
+func runStore(config *project.Config) (*artifacts.Store, error) {
+	if config.File == "" {
+		if repo, err := githook.Repository(context.Background(), config.Root); err == nil {
+			config.Root = repo
 		}
 	}
 	retention, err := artifacts.Retention(os.Getenv(artifacts.RetentionVariable))
+	return artifacts.Open(config.Local(), retention), err
+}
+
+// storedRuns returns the project's runs, the newest first, and their store.
+func storedRuns(config *project.Config) (*artifacts.Store, []artifacts.Entry, error) {
+	store, err := runStore(config)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return artifacts.Open(a.Config.Local(), retention), nil
+	entries, err := store.List()
+	return store, entries, err
+}
+
+// storedRun returns the run with a number, or the newest finished one if the number is empty.
+func storedRun(config *project.Config, id string) (*artifacts.Store, artifacts.Entry, error) {
+	store, entries, err := storedRuns(config)
+	for _, e := range entries {
+		if e.ID == id || id == "" && e.Result != nil {
+			return store, e, nil
+		}
+	}
+	unknown := problem.New(problem.RunUnknown, "there is no run %s", id)
+	if id == "" {
+		unknown = problem.New(problem.RunUnknown, "there are no runs").Do("Start one: pawskind ci")
+	}
+	return nil, artifacts.Entry{}, cmp.Or[error](err, unknown)
 }
 
 // CIArtifactsList lists the stored runs.
 func (a *App) CIArtifactsList() error {
-	store, err := a.store()
-	if err != nil {
-		return err
-	}
-	entries, err := store.List()
+	store, entries, err := storedRuns(a.Config)
 	if err != nil {
 		return err
 	}
@@ -64,7 +84,7 @@ func (a *App) CIArtifactsList() error {
 			_, _ = fmt.Fprintln(out, "There are no runs. Start one: pawskind ci")
 			return
 		}
-		rows(out, "", a.runRows(result.Runs))
+		rows(out, "", runRows(result.Runs))
 		_, _ = fmt.Fprintf(out, "\nIn %s, %s\n", project.Relative(store.Root), retentionText(store.Retention))
 	})
 }
@@ -76,20 +96,15 @@ func retentionText(retention time.Duration) string {
 	return fmt.Sprintf("kept for %.0f days", retention.Hours()/24)
 }
 
-func (a *App) runRows(runs []CIRun) [][]string {
+func runRows(runs []CIRun) [][]string {
 	table := [][]string{{"RUN", "WORKFLOW", "RESULT", "STARTED", "TIME", "SIZE", "ARTIFACTS"}}
 	for _, r := range runs {
-		result, started, took := string(r.Conclusion), "-", "-"
-		if result == "" {
-			result = "not ended"
-		}
+		result, started, took := cmp.Or(string(r.Conclusion), "not ended"), "-", "-"
 		if r.Started != nil {
 			started, took = r.Started.Local().Format("2006-01-02 15:04:05"), fmt.Sprintf("%.1fs", r.Seconds)
 		}
-		table = append(
-			table,
-			[]string{r.ID, r.Workflow, result, started, took, size(r.Bytes), strings.Join(r.Artifacts, ", ")},
-		)
+		names := strings.Join(r.Artifacts, ", ")
+		table = append(table, []string{r.ID, r.Workflow, result, started, took, size(r.Bytes), names})
 	}
 	return table
 }
@@ -108,11 +123,9 @@ func runsOf(entries []artifacts.Entry) CIRuns {
 	result := CIRuns{Runs: []CIRun{}}
 	for _, e := range entries {
 		run := CIRun{ID: e.ID, Workflow: e.Workflow, Artifacts: e.Artifacts, Bytes: e.Bytes, Folder: e.Folder}
-		if e.Result != nil {
-			started := e.Result.Started
-			run.Conclusion, run.Started, run.Seconds = e.Result.Conclusion, &started, e.Result.Ended.Sub(started).
-				Round(time.Millisecond).
-				Seconds()
+		if r := e.Result; r != nil {
+			run.Conclusion, run.Started = r.Conclusion, &r.Started
+			run.Seconds = r.Ended.Sub(r.Started).Round(time.Millisecond).Seconds()
 		}
 		result.Runs = append(result.Runs, run)
 	}
@@ -129,20 +142,13 @@ type CIGot struct {
 // CIArtifactsGet copies a run's artifacts into a folder. The defaults are the newest run and a
 // folder named after the run.
 func (a *App) CIArtifactsGet(id string, names []string, folder string) error {
-	store, err := a.store()
+	store, run, err := storedRun(a.Config, id)
 	if err != nil {
 		return err
 	}
-	if id == "" {
-		if id, err = newest(store); err != nil {
-			return err
-		}
-	}
-	if folder == "" {
-		folder = "artifacts-" + id
-	}
-	if folder, err = filepath.Abs(folder); err != nil {
-		return usageFailed(err)
+	id = run.ID
+	if folder, err = filepath.Abs(cmp.Or(folder, "artifacts-"+id)); err != nil {
+		return problem.New(problem.Usage, "%s", err)
 	}
 	got, err := store.Get(id, names, folder)
 	if err != nil {
@@ -151,7 +157,6 @@ func (a *App) CIArtifactsGet(id string, names []string, folder string) error {
 	return a.Show(CIGot{id, folder, append([]string{}, got...)}, func(out io.Writer) {
 		if len(got) == 0 {
 			_, _ = fmt.Fprintf(out, "Run %s has no artifacts\n", id)
-			return
 		}
 		for _, name := range got {
 			_, _ = fmt.Fprintf(out, "%s\n", project.Relative(filepath.Join(folder, name)))
@@ -161,7 +166,7 @@ func (a *App) CIArtifactsGet(id string, names []string, folder string) error {
 
 // CIArtifactsClean deletes the named runs, or all finished ones.
 func (a *App) CIArtifactsClean(ids []string) error {
-	store, err := a.store()
+	store, err := runStore(a.Config)
 	if err != nil {
 		return err
 	}
@@ -180,14 +185,7 @@ func (a *App) CIArtifactsClean(ids []string) error {
 
 // CIRunIDs returns the numbers of the stored runs for shell completion.
 func (a *App) CIRunIDs() []string {
-	store, err := a.store()
-	if err != nil {
-		return nil
-	}
-	entries, err := store.List()
-	if err != nil {
-		return nil
-	}
+	_, entries, _ := storedRuns(a.Config) // completion reports no errors
 	var ids []string
 	for _, e := range entries {
 		ids = append(ids, e.ID+"\t"+e.Workflow)

@@ -19,7 +19,7 @@ import (
 // addRun adds a finished run to the app's store.
 func addRun(t *testing.T, app *App, conclusion ci.Conclusion) *artifacts.Run {
 	t.Helper()
-	store, err := app.store()
+	store, err := runStore(app.Config)
 	require.NoError(t, err)
 	run, err := store.Begin(".github/workflows/ci.yml")
 	require.NoError(t, err)

@@ -6,18 +6,19 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci/services"
 	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
 
 // ciServices returns the provider of services for jobs: the databases of the running stack, or
 // containers if from is services.FromContainer.
-func (a *App) ciServices(from string) *services.Provider {
+func ciServices(w *workspace.Workspace, from string) *services.Provider {
 	return &services.Provider{
 		From:        from,
-		Environment: func(ctx context.Context) (services.Environment, error) { return a.Databases(ctx) },
+		Environment: func(ctx context.Context) (services.Environment, error) { return w.Databases(ctx) },
 		Engine: func(ctx context.Context) (*engine.Engine, error) {
-			e, err := engine.Detect(ctx, a.Config.Provider)
+			e, err := engine.Detect(ctx, w.Config.Provider)
 			if err != nil {
 				return nil, problem.New(problem.EngineMissing, "services need a container engine").Because(err)
 			}
@@ -29,10 +30,6 @@ func (a *App) ciServices(from string) *services.Provider {
 // databaseSettings returns the settings of the project that affect its databases. If they change,
 // jobs that use the databases run again.
 func databaseSettings(config *project.Config) string {
-	spec := ""
-	if config.Environment != "" {
-		content, _ := os.ReadFile(config.Environment) // the start of the stack reports an unreadable file
-		spec = string(content)
-	}
-	return config.Profile + "\n" + spec
+	spec, _ := os.ReadFile(config.Environment) // there can be none; the start of the stack reports an unreadable file
+	return config.Profile + "\n" + string(spec)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/ci"
+	"github.com/paws360/pawskind/internal/ci/pipeline"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -51,7 +52,9 @@ func pipelineRepo(t *testing.T) (string, *App) {
 	return folder, app
 }
 
-func ciOptions() CIOptions { return CIOptions{Runner: "host", Services: "environment"} }
+func ciOptions() CIOptions {
+	return CIOptions{Options: pipeline.Options{Runner: "host", ServicesFrom: "environment"}}
+}
 
 func TestCI_PrintsSummary(t *testing.T) {
 	folder, app := pipelineRepo(t)
@@ -108,13 +111,15 @@ func TestCI_RefusesInvalidOptions(t *testing.T) {
 	_, app := pipelineRepo(t)
 	for name, change := range map[string]func(*CIOptions){
 		"runner":   func(o *CIOptions) { o.Runner = "moon" },
-		"services": func(o *CIOptions) { o.Services = "moon" },
+		"services": func(o *CIOptions) { o.ServicesFrom = "moon" },
 		"alone":    func(o *CIOptions) { o.Alone = true },
 		"parallel": func(o *CIOptions) { o.Parallel = -1 },
 		"workflow": func(o *CIOptions) { o.Workflow = "ghost" },
 		"job":      func(o *CIOptions) { o.Jobs = []string{"ghost"} },
-		"event":    func(o *CIOptions) { o.Event = "release" },
-		"input":    func(o *CIOptions) { o.Event, o.Inputs = "workflow_dispatch", map[string]string{"ghost": "1"} },
+		"event":    func(o *CIOptions) { o.Trigger.Event = "release" },
+		"input": func(o *CIOptions) {
+			o.Trigger.Event, o.Trigger.Inputs = "workflow_dispatch", map[string]string{"ghost": "1"}
+		},
 	} {
 		o := ciOptions()
 		change(&o)
@@ -174,7 +179,7 @@ func TestFingerprint_IgnoresOwnOutput(t *testing.T) {
 	require.NoError(t, err)
 	defer func() { _ = out.Close() }()
 	app.Out = out
-	p, err := app.pipeline(t.Context())
+	p, err := pipelineOf(t.Context(), app)
 	require.NoError(t, err)
 	before, err := p.Fingerprint(t.Context())
 	require.NoError(t, err)

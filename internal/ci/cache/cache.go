@@ -135,7 +135,7 @@ func (l *Leg) Save(result ci.JobResult) error {
 		return errChanged
 	}
 	if err := c.put(l.key, result, l.run); err != nil {
-		return fmt.Errorf("store the result of %s: %w", result.Key, err)
+		return fmt.Errorf("store the result of %s: %w", l.job.Key, err)
 	}
 	return tree.Replace(l.pointer, []byte(l.key), 0o600)
 }

@@ -3,22 +3,16 @@
 package pipeline
 
 import (
-	"bufio"
-	"bytes"
-	"context"
+	"cmp"
 	"fmt"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
-	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/artifacts"
-	"github.com/paws360/pawskind/internal/ci/report"
 	"github.com/paws360/pawskind/internal/ci/schedule"
-	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/ci/workflow"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -37,9 +31,9 @@ type Pipeline struct {
 
 // Options configure one run.
 type Options struct {
+	schedule.Settings
 	// Trigger is what the plan was read with.
-	Trigger   workflow.Options
-	Selection schedule.Selection
+	Trigger workflow.Options
 	// NoCache runs every job. Strict makes it an error if the workflow uses something that is not
 	// reproduced locally.
 	NoCache, Strict bool
@@ -49,12 +43,6 @@ type Options struct {
 	// Servers describes the configuration of the environment's databases. Engine is docker, podman,
 	// or auto for the one that works. Image is for jobs that name none, if Runner is container.
 	Servers, Engine, Image string
-	Parallel               int
-	Secrets                map[string]string
-	// Services starts the services of jobs. It can be nil if there are none.
-	Services schedule.Services
-	// Abort ends the steps that run after a cancellation. It can be nil.
-	Abort <-chan struct{}
 }
 
 // Workflow finds a workflow by its path, file name or name. Without an argument it returns the only
@@ -64,35 +52,20 @@ func (p *Pipeline) Workflow(name string) (string, error) {
 	if len(files) == 0 {
 		return "", problem.New(problem.NoWorkflow, "%s has no workflows", p.Repo)
 	}
-	if found := choose(files, name, p.nameOf); found != "" {
-		return found, nil
+	if name == "" && len(files) == 1 {
+		return files[0], nil
+	}
+	wanted := cmp.Or(filepath.ToSlash(name), "ci")
+	for _, by := range []func(file string) string{path.Clean, path.Base, artifacts.Workflow, p.nameOf} {
+		if i := slices.IndexFunc(files, func(file string) bool { return by(file) == wanted }); i >= 0 {
+			return files[i], nil
+		}
 	}
 	what := fmt.Sprintf("there is no workflow %q", name)
 	if name == "" {
 		what = "there are several workflows, and none is called ci"
 	}
 	return "", problem.New(problem.NoWorkflow, "%s", what).Do("Name one: %s", strings.Join(files, ", "))
-}
-
-func choose(files []string, name string, nameOf func(string) string) string {
-	if name == "" {
-		if len(files) == 1 {
-			return files[0]
-		}
-		name = "ci"
-	}
-	name = filepath.ToSlash(name)
-	for _, by := range []func(string) string{
-		func(file string) string { return file },
-		path.Base,
-		artifacts.Workflow,
-		nameOf,
-	} {
-		if i := slices.IndexFunc(files, func(file string) bool { return by(file) == name }); i >= 0 {
-			return files[i]
-		}
-	}
-	return ""
 }
 
 // nameOf returns the name in a workflow file. It does not parse the file, so that a broken one does
@@ -105,93 +78,4 @@ func (p *Pipeline) nameOf(file string) string {
 		}
 	}
 	return ""
-}
-
-// Run runs a plan and saves the result, the logs and the report. It returns an error if nothing
-// could run; results of jobs are in the Result.
-func (p *Pipeline) Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (ci.Result, error) {
-	if o.Strict {
-		if err := Strict(plan.NotReproduced); err != nil {
-			return ci.Result{}, err
-		}
-	}
-	done, err := p.lockGroup(ctx, plan, func(text string) { emit(ci.Event{Time: time.Now(), Kind: ci.Line, Text: text}) })
-	if err != nil {
-		return ci.Result{}, err
-	}
-	defer done()
-	if _, err := p.Store.Prune(); err != nil {
-		return ci.Result{}, err
-	}
-	folder, err := p.Store.Begin(plan.File)
-	if err != nil {
-		return ci.Result{}, err
-	}
-	result, err := p.schedule(ctx, o, plan, folder, func(e ci.Event) {
-		if e.Kind == ci.PlanChanged {
-			plan = e.Plan
-		}
-		emit(e)
-	})
-	if err != nil {
-		return result, err
-	}
-	if err := writeReport(result, plan, folder); err != nil {
-		return result, err
-	}
-	if o.Strict {
-		return result, Strict(result.NotReproduced) // the run can add notices
-	}
-	return result, nil
-}
-
-// Strict returns the notices as an error, or nil if there are none.
-func Strict(notices []ci.Notice) error {
-	if len(notices) == 0 {
-		return nil
-	}
-	var several problem.List
-	for _, n := range notices {
-		const message = "%s:%d: %s is not supported locally: %s"
-		several = append(several, problem.New(problem.NotReproduced, message, n.File, n.Line, n.What, n.Why))
-	}
-	return several
-}
-
-func writeReport(result ci.Result, plan *ci.Plan, folder *artifacts.Run) error {
-	var page bytes.Buffer
-	err := report.Write(&page, result, plan, func(j ci.JobResult) []string { return excerpt(folder, j) })
-	if err == nil {
-		err = os.WriteFile(folder.Report(), page.Bytes(), 0o644)
-	}
-	if err != nil {
-		return problem.New(problem.FileFailed, "cannot write %s", folder.Report()).Because(err)
-	}
-	return nil
-}
-
-// excerptLines is how many of the last lines of a job's log the report shows.
-const excerptLines = 60
-
-func excerpt(folder *artifacts.Run, j ci.JobResult) []string {
-	file, err := os.Open(filepath.Join(folder.Folder, j.Log))
-	if err != nil {
-		return nil
-	}
-	defer func() { _ = file.Close() }()
-	excerpt := ci.Excerpt{Last: excerptLines}
-	for lines := bufio.NewReader(file); err == nil; {
-		var line string
-		if line, err = lines.ReadString('\n'); line != "" {
-			excerpt.Add(strings.TrimSuffix(line, "\n"))
-		}
-	}
-	return excerpt.Lines(j.Conclusion.Failed())
-}
-
-// gitState returns the current commit, and whether there are uncommitted changes.
-func gitState(ctx context.Context, repo string) (commit string, dirty bool) {
-	commit, _ = tree.Git(ctx, repo, "rev-parse", "--verify", "--quiet", "HEAD") // fails before the first commit
-	changes, _ := tree.Git(ctx, repo, "status", "--porcelain")
-	return commit, changes != ""
 }

@@ -11,40 +11,74 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/artifacts"
 	"github.com/paws360/pawskind/internal/ci/cache"
+	"github.com/paws360/pawskind/internal/ci/report"
 	"github.com/paws360/pawskind/internal/ci/runner"
 	"github.com/paws360/pawskind/internal/ci/schedule"
 	"github.com/paws360/pawskind/internal/ci/toolchain"
+	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/problem"
 )
 
-// schedule runs a plan with a runner and a cache.
-func (p *Pipeline) schedule(
-	ctx context.Context, o Options, plan *ci.Plan, folder *artifacts.Run, emit ci.EventHandler,
-) (ci.Result, error) {
-	so := schedule.Options{
-		Services: o.Services, Folder: folder, Secrets: o.Secrets, CacheDir: filepath.Join(p.State, "actions-cache"),
-		Parallel: o.Parallel, Selection: o.Selection, Abort: o.Abort,
+// Run runs a plan and saves the result, the logs and the report. It returns an error if nothing
+// could run; results of jobs are in the Result.
+func (p *Pipeline) Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (ci.Result, error) {
+	if err := o.Refuse(plan.NotReproduced); err != nil {
+		return ci.Result{}, err
 	}
-	so.Commit, so.Dirty = gitState(ctx, p.Repo)
+	done, err := p.lockGroup(ctx, plan, func(text string) { emit(ci.Event{Time: time.Now(), Kind: ci.Line, Text: text}) })
+	if err != nil {
+		return ci.Result{}, err
+	}
+	defer done()
+	if _, err := p.Store.Prune(); err != nil {
+		return ci.Result{}, err
+	}
+	so := schedule.Options{Settings: o.Settings, CacheDir: filepath.Join(p.State, "actions-cache")}
+	if so.Folder, err = p.Store.Begin(plan.File); err != nil {
+		return ci.Result{}, err
+	}
+	so.Commit, _ = tree.Git(ctx, p.Repo, "rev-parse", "--verify", "--quiet", "HEAD") // fails before the first commit
+	changes, _ := tree.Git(ctx, p.Repo, "status", "--porcelain")
+	so.Dirty = changes != ""
 	if !o.NoCache {
-		c, err := cache.Open(ctx, p.Repo, filepath.Join(p.State, "cache"), p.facts(ctx, o, plan))
-		if err != nil {
+		if so.Cache, err = cache.Open(ctx, p.Repo, filepath.Join(p.State, "cache"), p.facts(ctx, o, plan)); err != nil {
 			return ci.Result{}, err
 		}
-		defer func() { _ = c.Close() }() // the next run tries again
-		so.Cache = c
+		defer func() { _ = so.Cache.Close() }() // the next run tries again
 	}
 	r, err := runner.New(runner.Options{
-		Repo: p.Repo, State: p.State, Runner: o.Runner, Engine: o.Engine, Image: o.Image, RunID: folder.ID,
+		Repo: p.Repo, State: p.State, Runner: o.Runner, Engine: o.Engine, Image: o.Image, RunID: so.Folder.ID,
 	})
 	if err != nil {
 		return ci.Result{}, err
 	}
 	defer func() { _ = r.Close() }()
 	so.Runner = r
-	return schedule.Run(ctx, so, plan, emit)
+	result, err := schedule.Run(ctx, so, plan, func(e ci.Event) {
+		if e.Kind == ci.PlanChanged {
+			plan = e.Plan
+		}
+		emit(e)
+	})
+	if err == nil {
+		err = report.Save(so.Folder.Report(), result, plan)
+	}
+	return result, cmp.Or(err, o.Refuse(result.NotReproduced)) // the run can add notices
+}
+
+// Refuse returns the notices as an error if the options are strict.
+func (o Options) Refuse(notices []ci.Notice) error {
+	if !o.Strict || len(notices) == 0 {
+		return nil
+	}
+	var several problem.List
+	for _, n := range notices {
+		const message = "%s:%d: %s is not supported locally: %s"
+		several = append(several, problem.New(problem.NotReproduced, message, n.File, n.Line, n.What, n.Why))
+	}
+	return several
 }
 
 // facts returns the inputs of results besides the repository and the plan.

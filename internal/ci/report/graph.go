@@ -24,30 +24,26 @@ func graph(jobs []jobView) template.HTML {
 	if len(jobs) == 0 {
 		return ""
 	}
-	all := layers(needsOf(jobs))
+	all := layers(jobs)
 	tallest := 0
 	for _, layer := range all {
 		tallest = max(tallest, heightOf(layer))
 	}
 	var nodes, edges strings.Builder
-	var before []int // the vertical centres of the previous layer
 	for d, layer := range all {
 		x, y := margin+d*(nodeWidth+columnGap), margin+(tallest-heightOf(layer))/2
-		middles := make([]int, len(layer))
-		for i, it := range layer {
-			height := height(it)
-			middles[i] = y + height/2
-			if it.job >= 0 {
-				node(&nodes, jobs[it.job], x, y)
+		for _, it := range layer {
+			it.middle = y + height(it)/2
+			if it.job != nil {
+				node(&nodes, *it.job, x, y)
 			} else {
-				fmt.Fprintf(&edges, `<path class="edge" d="M%d %dh%d"/>`+"\n", x, middles[i], nodeWidth)
+				fmt.Fprintf(&edges, `<path class="edge" d="M%d %dh%d"/>`+"\n", x, it.middle, nodeWidth)
 			}
 			for _, from := range it.from {
-				edge(&edges, x-columnGap, before[from], x, middles[i], it.job >= 0)
+				edge(&edges, x, from, it)
 			}
-			y += height + rowGap
+			y += height(it) + rowGap
 		}
-		before = middles
 	}
 	wide, tall := 2*margin+len(all)*(nodeWidth+columnGap)-columnGap, 2*margin+tallest
 	key, below := legend(jobs, tall)
@@ -58,27 +54,14 @@ func graph(jobs []jobView) template.HTML {
 	return template.HTML(svg) //nolint:gosec // all texts in it are escaped
 }
 
-func needsOf(jobs []jobView) [][]int {
-	needs := make([][]int, len(jobs))
-	for i, j := range jobs {
-		for _, need := range j.Needs {
-			at := slices.IndexFunc(jobs, func(other jobView) bool { return other.Key == need })
-			if at >= 0 && at != i {
-				needs[i] = append(needs[i], at)
-			}
-		}
-	}
-	return needs
-}
-
-func height(i item) int {
-	if i.job < 0 {
+func height(i *item) int {
+	if i.job == nil {
 		return passHeight
 	}
 	return nodeHeight
 }
 
-func heightOf(layer []item) int {
+func heightOf(layer []*item) int {
 	total := -rowGap
 	for _, i := range layer {
 		total += height(i) + rowGap
@@ -86,16 +69,15 @@ func heightOf(layer []item) int {
 	return total
 }
 
-// edge draws a line between two columns, with an arrow if it leads to a job.
-func edge(b *strings.Builder, x1, y1, x2, y2 int, arrow bool) {
-	end := x2
-	if arrow {
+// edge draws a line from the previous column to the one at x, with an arrow if it leads to a job.
+func edge(b *strings.Builder, x int, from, to *item) {
+	end, bend := x, x-columnGap/2
+	if to.job != nil {
 		end -= 6
-		fmt.Fprintf(b, `<path class="arrow" d="M%d %dl-8 -4v8z"/>`+"\n", x2, y2)
+		fmt.Fprintf(b, `<path class="arrow" d="M%d %dl-8 -4v8z"/>`+"\n", x, to.middle)
 	}
-	fmt.Fprintf(
-		b, `<path class="edge" d="M%d %dC%d %d %d %d %d %d"/>`+"\n", x1, y1, x1+columnGap/2, y1, x2-columnGap/2, y2, end, y2,
-	)
+	const curve = `<path class="edge" d="M%d %dC%d %d %d %d %d %d"/>` + "\n"
+	fmt.Fprintf(b, curve, x-columnGap, from.middle, bend, from.middle, bend, to.middle, end, to.middle)
 }
 
 // node draws a job. Its state is visible in the colour, the border, a symbol and a word.
@@ -109,10 +91,9 @@ func node(b *strings.Builder, j jobView, x, y int) {
 	if j.Reason != "" {
 		title += "; " + j.Reason
 	}
-	round := map[string]int{"ran": 7, "cached": 7, "failed": 0, "skipped": nodeHeight / 2, "cancelled": nodeHeight / 2}
 	fmt.Fprintf(
 		b, `<g class="node %s"><title>%s</title><rect x="%d" y="%d" width="%d" height="%d" rx="%d"/>`, j.Mark.Class,
-		html.EscapeString(title), x, y, nodeWidth, nodeHeight, round[j.Mark.Class],
+		html.EscapeString(title), x, y, nodeWidth, nodeHeight, j.Mark.radius,
 	)
 	if j.Mark.Class == "cached" {
 		fmt.Fprintf(
@@ -135,17 +116,11 @@ func node(b *strings.Builder, j jobView, x, y int) {
 func legend(jobs []jobView, y int) (drawn string, bottom int) {
 	var b strings.Builder
 	x := margin
-	for _, m := range []mark{
-		{"ran", "✓", "ran"},
-		{"cached", "≡", "cached"},
-		{"failed", "✗", "failed"},
-		{"skipped", "–", "skipped"},
-		{"cancelled", "⊘", "cancelled"},
-	} {
+	for _, m := range []mark{ran, cached, failed, skipped, cancelled} {
 		if !slices.ContainsFunc(jobs, func(j jobView) bool { return j.Mark.Class == m.Class }) {
 			continue
 		}
-		radius := map[string]int{"failed": 0, "skipped": 7, "cancelled": 7}[m.Class]
+		radius := map[mark]int{skipped: 7, cancelled: 7}[m]
 		fmt.Fprintf(
 			&b,
 			`<g class="node %s"><rect x="%d" y="%d" width="22" height="14" rx="%d"/></g><text x="%d" y="%d">%s %s</text>`+"\n",

@@ -3,15 +3,21 @@
 package report
 
 import (
+	"bufio"
+	"bytes"
+	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
 	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/page"
+	"github.com/paws360/pawskind/internal/problem"
 )
 
 //go:embed page.html
@@ -20,9 +26,9 @@ var markup string
 //go:embed page.css
 var style string
 
-var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"mark": markOf, "took": took, "join": strings.Join,
-}).Parse(markup))
+var pageTemplate = template.Must(
+	template.New("page").Funcs(template.FuncMap{"took": took, "join": strings.Join}).Parse(markup),
+)
 
 // view is the data of the page template.
 type view struct {
@@ -45,48 +51,70 @@ type remark struct {
 type jobView struct {
 	ci.JobResult
 	Mark    mark
-	Open    bool
 	Excerpt []string
 	// NotReproduced has the notices about the job's part of the workflow.
 	NotReproduced []ci.Notice
 }
 
-// Write writes the page of a run. It uses the plan to assign notices to jobs. excerpt returns
-// the lines that matter of a job's log, or nil if it has none.
-func Write(w io.Writer, r ci.Result, plan *ci.Plan, excerpt func(ci.JobResult) []string) error {
+// Save writes the page of a run to a file. It uses the plan to assign notices to jobs.
+func Save(file string, r ci.Result, plan *ci.Plan) error {
+	var content bytes.Buffer
+	err := write(&content, r, plan, func(j ci.JobResult) []string { return excerpt(r.Folder, j) })
+	if err == nil {
+		err = os.WriteFile(file, content.Bytes(), 0o644)
+	}
+	if err != nil {
+		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
+	}
+	return nil
+}
+
+// excerptLines is how many of the last lines of a job's log the report shows.
+const excerptLines = 60
+
+// excerpt returns the lines that matter of a job's log, or nil if it has none.
+func excerpt(folder string, j ci.JobResult) []string {
+	file, err := os.Open(filepath.Join(folder, j.Log))
+	if err != nil {
+		return nil
+	}
+	defer func() { _ = file.Close() }()
+	excerpt := ci.Excerpt{Last: excerptLines}
+	for lines := bufio.NewReader(file); err == nil; {
+		var line string
+		if line, err = lines.ReadString('\n'); line != "" {
+			excerpt.Add(strings.TrimSuffix(line, "\n"))
+		}
+	}
+	return excerpt.Lines(j.Conclusion.Failed())
+}
+
+func write(w io.Writer, r ci.Result, plan *ci.Plan, excerpt func(ci.JobResult) []string) error {
 	v := view{
 		Result: r, Style: template.CSS(page.Style + style), Badge: badges[r.Conclusion],
 		Began: r.Started.UTC().Format("2006-01-02 15:04:05 UTC"), Code: codeOf(r),
 	}
 	notices := byJob(r.NotReproduced, plan)
 	for _, j := range r.Jobs {
-		v.Jobs = append(v.Jobs, jobView{
-			JobResult: j, Mark: markOf(j), Open: j.Conclusion.Failed(), Excerpt: excerpt(j), NotReproduced: notices[j.Key],
-		})
+		v.Jobs = append(v.Jobs, jobView{JobResult: j, Mark: markOf(j), Excerpt: excerpt(j), NotReproduced: notices[j.Key]})
 		for _, a := range j.Annotations {
 			v.Remarks = append(v.Remarks, remark{a, j.Key})
 		}
 	}
 	v.Graph, v.Timeline = graph(v.Jobs), timeline(r)
-	if err := pageTemplate.Execute(w, v); err != nil {
-		return fmt.Errorf("write the report of run %s: %w", r.ID, err)
-	}
-	return nil
+	return pageTemplate.Execute(w, v)
 }
 
 // codeOf returns the commit, and whether there were uncommitted changes.
 func codeOf(r ci.Result) string {
-	commit := r.Commit
-	if len(commit) > 12 {
-		commit = commit[:12]
-	}
-	switch {
+	switch commit := r.Commit[:min(len(r.Commit), 12)]; {
 	case commit == "":
 		return "no commit yet"
 	case r.Dirty:
 		return commit + " and uncommitted changes"
+	default:
+		return commit
 	}
-	return commit
 }
 
 // byJob assigns each notice to the job in whose lines it is.
@@ -116,25 +144,32 @@ var badges = map[ci.Conclusion]page.Badge{
 	ci.Skipped:    {Class: "void", Sign: "–", Text: "nothing ran"},
 }
 
-// mark is the CSS class, symbol and word for the result of a job.
-type mark struct{ Class, Sign, Word string }
+// mark is the CSS class, symbol and word for the result of a job, and the radius of its corners in the graph.
+type mark struct {
+	Class, Sign, Word string
+	radius            int
+}
+
+var (
+	ran       = mark{"ran", "✓", "ran", 7}
+	cached    = mark{"cached", "≡", "cached", 7}
+	failed    = mark{"failed", "✗", "failed", 0}
+	skipped   = mark{"skipped", "–", "skipped", nodeHeight / 2}
+	cancelled = mark{"cancelled", "⊘", "cancelled", nodeHeight / 2}
+)
 
 func markOf(j ci.JobResult) mark {
+	marks := map[ci.Conclusion]mark{ci.Success: ran, ci.Failure: failed, ci.Cancelled: cancelled}
+	m := cmp.Or(marks[j.Conclusion], skipped)
 	switch {
 	case j.Cached != "":
-		return mark{"cached", "≡", "cached"}
-	case j.Conclusion == ci.Success:
-		return mark{"ran", "✓", "ran"}
-	case j.Conclusion == ci.Failure && j.ContinueOnError:
-		return mark{"failed", "✗", "failed, allowed"}
-	case j.Conclusion == ci.Failure:
-		return mark{"failed", "✗", "failed"}
-	case j.Conclusion == ci.Cancelled:
-		return mark{"cancelled", "⊘", "cancelled"}
+		return cached
+	case m == failed && j.ContinueOnError:
+		m.Word = "failed, allowed"
 	case j.NotHere:
-		return mark{"skipped", "–", "not run here"}
+		m.Word = "not run here"
 	}
-	return mark{"skipped", "–", "skipped"}
+	return m
 }
 
 // took formats a duration for people.

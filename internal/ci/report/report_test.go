@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -125,7 +126,7 @@ func tail(j ci.JobResult) []string {
 func written(t *testing.T, name string, r ci.Result, plan *ci.Plan) string {
 	t.Helper()
 	var b bytes.Buffer
-	require.NoError(t, Write(&b, r, plan, tail))
+	require.NoError(t, write(&b, r, plan, tail))
 	if *example != "" {
 		require.NoError(t, os.WriteFile(filepath.Join(*example, name+".html"), b.Bytes(), 0o644))
 	}
@@ -216,21 +217,25 @@ func TestPage_OfUnusualRuns(t *testing.T) {
 
 func TestLayers(t *testing.T) {
 	// 0 → 1 → 2 → 4, 0 → 2 (redundant), 3 → 4 (long)
-	all := layers([][]int{nil, {0}, {1, 0}, nil, {2, 3}})
+	var jobs []jobView
+	for i, needs := range [][]string{nil, {"0"}, {"1", "0"}, nil, {"2", "3"}} {
+		jobs = append(jobs, jobView{JobResult: ci.JobResult{Key: fmt.Sprint(i), Needs: needs}})
+	}
+	all := layers(jobs)
 	require.Len(t, all, 4)
-	jobsOf := func(layer []item) (list []int) {
+	jobsOf := func(layer []*item) (list []string) {
 		for _, i := range layer {
-			list = append(list, i.job)
+			list = append(list, cmp.Or(i.job, &jobView{}).Key)
 		}
 		return list
 	}
-	require.Equal(t, []int{0, 3}, jobsOf(all[0]))
-	require.Equal(t, []int{1, -1}, jobsOf(all[1]))
-	require.Equal(t, []int{2, -1}, jobsOf(all[2]))
-	require.Equal(t, []int{4}, jobsOf(all[3]))
-	require.Equal(t, []int{0}, all[2][0].from)
-	require.Equal(t, []int{1}, all[2][1].from)
-	require.ElementsMatch(t, []int{0, 1}, all[3][0].from)
+	require.Equal(t, []string{"0", "3"}, jobsOf(all[0]))
+	require.Equal(t, []string{"1", ""}, jobsOf(all[1]))
+	require.Equal(t, []string{"2", ""}, jobsOf(all[2]))
+	require.Equal(t, []string{"4"}, jobsOf(all[3]))
+	require.Equal(t, all[1][:1], all[2][0].from)
+	require.Equal(t, all[1][1:], all[2][1].from)
+	require.ElementsMatch(t, all[2], all[3][0].from)
 }
 
 func TestTimeFormats(t *testing.T) {

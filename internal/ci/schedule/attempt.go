@@ -43,7 +43,7 @@ func (a *attempt) perform(ctx context.Context) ci.JobResult {
 	}
 	if a.mode == assume {
 		const reason = "it was not selected and is assumed to have passed"
-		return withJob(ci.JobResult{Conclusion: ci.Skipped, Reason: reason, Started: a.started, Ended: time.Now()}, a.job)
+		return ci.JobResult{Conclusion: ci.Skipped, Reason: reason, Started: a.started, Ended: time.Now()}
 	}
 	a.emit(ci.Event{Kind: ci.JobStarted, Job: a.job.Key})
 	result := a.execute(ctx)
@@ -83,8 +83,7 @@ func (a *attempt) take(cached *cache.Leg) (ci.JobResult, bool) {
 			result.Reason = "result of run " + result.Cached + "; later changes are ignored"
 		}
 	}
-	result.Log = a.log
-	return withJob(result, a.job), found
+	return result, found
 }
 
 // execute runs the leg with its log and its services.
@@ -145,7 +144,6 @@ func (a *attempt) complete(ctx context.Context, result ci.JobResult) ci.JobResul
 	if ctx.Err() != nil && errors.As(context.Cause(ctx), &stopped) && result.Conclusion != ci.Success {
 		result.Conclusion, result.Reason = stopped.Conclusion, stopped.Reason
 	}
-	result = withJob(result, a.job)
 	result.Started, result.Ended, result.Log, result.Cached = a.started, time.Now(), a.log, ""
 	result.Reason = a.masks.Text(result.Reason)
 	for i, annotation := range result.Annotations {
@@ -174,21 +172,15 @@ func (a *attempt) warnings() []ci.Annotation {
 	return list
 }
 
-// logNames returns a unique log file for each leg. Legs that have one keep it.
-func logNames(jobs []ci.Job, folder *artifacts.Run, before map[string]string) map[string]string {
-	names, used := map[string]string{}, map[string]bool{}
-	for key, name := range before {
-		names[key], used[strings.ToLower(name)] = name, true
+// logNames has the log files of a run in lower case, because some file systems ignore the case.
+type logNames map[string]bool
+
+// next returns a log file for a leg that no other leg has.
+func (used logNames) next(folder *artifacts.Run, key string) string {
+	name := folder.Log(key)
+	for n := 2; used[strings.ToLower(name)]; n++ {
+		name = folder.Log(fmt.Sprintf("%s-%d", key, n))
 	}
-	for _, job := range jobs {
-		if names[job.Key] != "" {
-			continue
-		}
-		name := folder.Log(job.Key)
-		for n := 2; used[strings.ToLower(name)]; n++ { // some file systems ignore the case
-			name = folder.Log(fmt.Sprintf("%s-%d", job.Key, n))
-		}
-		names[job.Key], used[strings.ToLower(name)] = name, true
-	}
-	return names
+	used[strings.ToLower(name)] = true
+	return name
 }

@@ -2,6 +2,7 @@ package schedule
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/paws360/pawskind/internal/ci"
@@ -27,98 +28,62 @@ type board struct {
 }
 
 type leg struct {
-	job   ci.Job
+	ci.Job
 	state state
+	// stop ends the leg while it is running. result is set when it has ended.
+	stop   context.CancelCauseFunc
+	result ci.JobResult
 }
 
 func newBoard(jobs []ci.Job, limit int) *board {
 	b := &board{byKey: map[string]*leg{}, limit: max(limit, 1)}
-	for _, job := range jobs {
-		l := &leg{job: job}
-		b.legs = append(b.legs, l)
-		b.byKey[job.Key] = l
-	}
+	b.adopt(jobs)
 	return b
 }
 
-// replace puts the legs of a changed plan on the board. Those that replace the leg with the key wait.
-func (b *board) replace(key string, jobs []ci.Job) {
-	before := b.byKey
-	*b = *newBoard(jobs, b.limit)
-	for _, l := range b.legs {
-		if old := before[l.job.Key]; old != nil && l.job.Key != key {
-			l.state = old.state
-		}
+// adopt puts the legs of a plan on the board. Those that it has keep their state.
+func (b *board) adopt(jobs []ci.Job) {
+	b.legs = nil
+	for _, job := range jobs {
+		l := cmp.Or(b.byKey[job.Key], &leg{})
+		l.Job, b.byKey[job.Key], b.legs = job, l, append(b.legs, l)
 	}
+}
+
+// in returns the legs in one of the states, in the order of the plan.
+func (b *board) in(states ...state) []*leg {
+	return slices.DeleteFunc(slices.Clone(b.legs), func(l *leg) bool { return !slices.Contains(states, l.state) })
 }
 
 // due returns the waiting legs whose needs have ended, so that their conditions can be evaluated.
 // It ignores needs that are not on the board.
-func (b *board) due() []ci.Job {
-	return b.jobs(func(l *leg) bool {
-		return l.state == waiting && !slices.ContainsFunc(l.job.Needs, func(key string) bool {
-			need := b.byKey[key]
-			return need != nil && need.state != ended
-		})
-	})
+func (b *board) due() []*leg {
+	open := func(key string) bool { return b.byKey[key] != nil && b.byKey[key].state != ended }
+	return slices.DeleteFunc(b.in(waiting), func(l *leg) bool { return slices.ContainsFunc(l.Needs, open) })
 }
 
-// start marks the legs that can start now as running and returns them in the order of the plan.
-func (b *board) start() []ci.Job {
-	return b.jobs(func(l *leg) bool {
-		if l.state != queued || !b.fits(l.job) {
-			return false
+// start marks the legs that can start now as running and returns them.
+func (b *board) start() (started []*leg) {
+	for _, l := range b.in(queued) {
+		if b.fits(l.Job) {
+			l.state, started = running, append(started, l)
 		}
-		l.state = running
-		return true
-	})
+	}
+	return started
 }
 
 // fits reports whether the limits allow the job to start beside the running ones.
 func (b *board) fits(job ci.Job) bool {
-	all, ofJob := 0, 0
-	for _, l := range b.legs {
-		if l.state != running {
-			continue
-		}
-		all++
-		if job.Concurrency != "" && l.job.Concurrency == job.Concurrency {
+	active, ofJob := b.in(running), 0
+	for _, l := range active {
+		if job.Concurrency != "" && l.Concurrency == job.Concurrency {
 			return false
 		}
-		if group(l.job) == group(job) {
+		if group(l.Job) == group(job) {
 			ofJob++
 		}
 	}
-	return all < b.limit && (job.MaxParallel <= 0 || ofJob < job.MaxParallel)
-}
-
-// siblings returns the other legs of the job for fail-fast: running ones to stop, and unstarted
-// ones to drop.
-func (b *board) siblings(job ci.Job) (stop, drop []ci.Job) {
-	other := func(l *leg) bool { return l.job.Key != job.Key && group(l.job) == group(job) }
-	stop = b.jobs(func(l *leg) bool { return other(l) && l.state == running })
-	drop = b.jobs(func(l *leg) bool { return other(l) && l.state < running })
-	return stop, drop
-}
-
-// unstarted returns the legs that have not started.
-func (b *board) unstarted() []ci.Job { return b.jobs(func(l *leg) bool { return l.state < running }) }
-
-// running reports whether any leg is running.
-func (b *board) running() bool {
-	return slices.ContainsFunc(b.legs, func(l *leg) bool { return l.state == running })
-}
-
-func (b *board) move(key string, to state) { b.byKey[key].state = to }
-
-func (b *board) jobs(chosen func(*leg) bool) []ci.Job {
-	var jobs []ci.Job
-	for _, l := range b.legs {
-		if chosen(l) {
-			jobs = append(jobs, l.job)
-		}
-	}
-	return jobs
+	return len(active) < b.limit && (job.MaxParallel <= 0 || ofJob < job.MaxParallel)
 }
 
 // group identifies the job that the leg belongs to.

@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/ci/mask"
 )
 
-func keys(jobs []ci.Job) []string {
+func keys(jobs []*leg) []string {
 	list := []string{}
 	for _, j := range jobs {
 		list = append(list, j.Key)
@@ -27,18 +27,18 @@ func TestBoard_StartsLegsAsSoonAsTheirNeedsHaveEnded(t *testing.T) {
 	step := func() (due, started []string) {
 		due = keys(b.due())
 		for _, key := range due {
-			b.move(key, queued)
+			b.byKey[key].state = queued
 		}
 		return due, keys(b.start())
 	}
 	due, started := step()
 	require.Equal(t, []string{"slow", "quick"}, due)
 	require.Equal(t, []string{"slow", "quick"}, started)
-	b.move("quick", ended)
+	b.byKey["quick"].state = ended
 	due, started = step()
 	require.Equal(t, []string{"after-quick"}, due, "it does not wait for slow, which it does not need")
 	require.Equal(t, []string{"after-quick"}, started)
-	b.move("slow", ended)
+	b.byKey["slow"].state = ended
 	_, started = step()
 	require.Equal(t, []string{"after-slow", "after-both"}, started)
 }
@@ -90,7 +90,7 @@ func TestBoard_RespectsLimits(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newBoard(test.jobs, test.limit)
 			for _, job := range b.due() {
-				b.move(job.Key, queued)
+				b.byKey[job.Key].state = queued
 			}
 			require.Equal(t, test.want, keys(b.start()))
 		})
@@ -104,24 +104,24 @@ func TestBoard_RespectsLimitsInRandomPlans(t *testing.T) {
 		jobs := randomJobs(random)
 		limit := 1 + random.IntN(4)
 		b := newBoard(jobs, limit)
-		for rounds := 0; b.running() || len(b.unstarted()) > 0; rounds++ {
+		for rounds := 0; len(b.in(waiting, queued, running)) > 0; rounds++ {
 			require.Less(t, rounds, 200, "seed %d does not end", seed)
 			for _, job := range b.due() {
 				for _, need := range job.Needs {
 					require.Equal(t, ended, b.byKey[need].state, "seed %d", seed)
 				}
-				b.move(job.Key, queued)
+				b.byKey[job.Key].state = queued
 			}
 			b.start()
 			requireLimits(t, b, limit, seed)
 			var active []string
 			for _, l := range b.legs {
 				if l.state == running {
-					active = append(active, l.job.Key)
+					active = append(active, l.Key)
 				}
 			}
 			require.NotEmpty(t, active, "seed %d stands still", seed)
-			b.move(active[random.IntN(len(active))], ended)
+			b.byKey[active[random.IntN(len(active))]].state = ended
 		}
 	}
 }
@@ -132,19 +132,19 @@ func requireLimits(t *testing.T, b *board, limit int, seed uint64) {
 	for _, l := range b.legs {
 		if l.state == running {
 			all++
-			groups[l.job.Concurrency]++
-			jobs[group(l.job)]++
+			groups[l.Concurrency]++
+			jobs[group(l.Job)]++
 		}
 	}
 	require.LessOrEqual(t, all, limit, "seed %d", seed)
 	for _, l := range b.legs {
-		if l.state == running && l.job.Concurrency != "" {
-			require.Equal(t, 1, groups[l.job.Concurrency], "seed %d", seed)
+		if l.state == running && l.Concurrency != "" {
+			require.Equal(t, 1, groups[l.Concurrency], "seed %d", seed)
 		}
-		if l.state == running && l.job.MaxParallel > 0 {
-			require.LessOrEqual(t, jobs[group(l.job)], l.job.MaxParallel, "seed %d", seed)
+		if l.state == running && l.MaxParallel > 0 {
+			require.LessOrEqual(t, jobs[group(l.Job)], l.MaxParallel, "seed %d", seed)
 		}
-		require.False(t, l.state == queued && b.fits(l.job), "seed %d: %s waits for nothing", seed, l.job.Key)
+		require.False(t, l.state == queued && b.fits(l.Job), "seed %d: %s waits for nothing", seed, l.Key)
 	}
 }
 

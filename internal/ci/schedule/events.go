@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"bytes"
 	"strings"
 	"sync"
 	"time"
@@ -32,7 +33,7 @@ type jobEmitter struct {
 	// lines are held back by writer. shown is the output of writer.
 	writer *mask.Writer
 	lines  []ci.Event
-	shown  strings.Builder
+	shown  bytes.Buffer
 	timer  *time.Timer
 }
 
@@ -68,20 +69,15 @@ func (t *jobEmitter) line(e ci.Event) {
 	for text := range strings.SplitSeq(strings.TrimSuffix(e.Text, "\n"), "\n") {
 		e.Text = text
 		t.lines = append(t.lines, e)
-		_, _ = t.writer.Write([]byte(text + "\n")) // a strings.Builder never fails
+		_, _ = t.writer.Write([]byte(text + "\n")) // a bytes.Buffer never fails
 	}
 	t.release()
 	if len(t.lines) > 0 && t.timer == nil {
-		t.timer = time.AfterFunc(maxDelay, func() {
-			t.mu.Lock()
-			defer t.mu.Unlock()
-			t.timer = nil
-			t.flush()
-		})
+		t.timer = time.AfterFunc(maxDelay, t.finish)
 	}
 }
 
-// finish passes on the last lines.
+// finish is flush for callers that do not hold the lock.
 func (t *jobEmitter) finish() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -100,18 +96,12 @@ func (t *jobEmitter) flush() {
 
 // release passes on the lines that the masking writer has completed. Masking preserves line ends.
 func (t *jobEmitter) release() {
-	text := t.shown.String()
-	for len(t.lines) > 0 {
-		line, rest, whole := strings.Cut(text, "\n")
-		if !whole {
-			break
-		}
-		e := t.lines[0]
-		e.Text, t.lines, text = line, t.lines[1:], rest
-		t.next(e)
+	for len(t.lines) > 0 && bytes.ContainsRune(t.shown.Bytes(), '\n') {
+		line, _ := t.shown.ReadString('\n')
+		t.lines[0].Text = strings.TrimSuffix(line, "\n")
+		t.next(t.lines[0])
+		t.lines = t.lines[1:]
 	}
-	t.shown.Reset()
-	t.shown.WriteString(text)
 }
 
 func maskAnnotation(masks *mask.Set, a ci.Annotation) ci.Annotation {

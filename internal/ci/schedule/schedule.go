@@ -16,24 +16,29 @@ import (
 	"github.com/paws360/pawskind/internal/ci/mask"
 )
 
+// Settings are what the user of a run decides.
+type Settings struct {
+	Selection
+	// Parallel is how many legs run at a time. 0 means one per CPU core.
+	Parallel int
+	// Secrets are given to the jobs and masked in all output.
+	Secrets map[string]string
+	// Services starts the services of jobs. It can be nil if there are none.
+	Services Services
+	// Abort ends the steps that run after a cancellation. It can be nil.
+	Abort <-chan struct{}
+}
+
 // Options configure a run.
 type Options struct {
+	Settings
 	Runner Runner
 	// Cache returns results of legs that passed with the same inputs. It can be nil.
 	Cache *cache.Cache
-	// Services starts the services of jobs. It can be nil if there are none.
-	Services Services
 	// Folder is where the run's artifacts, logs and result are written.
 	Folder *artifacts.Run
-	// Secrets are given to the jobs and masked in all output.
-	Secrets map[string]string
 	// CacheDir contains the entries of actions/cache.
 	CacheDir string
-	// Parallel is how many legs run at a time. 0 means one per CPU core.
-	Parallel  int
-	Selection Selection
-	// Abort ends the steps that run after a cancellation. It can be nil.
-	Abort <-chan struct{}
 	// Commit is the current commit. Dirty means that there are uncommitted changes.
 	Commit string
 	Dirty  bool
@@ -59,15 +64,12 @@ func Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (c
 	}
 	r := &run{
 		Options: o, plan: selected, modeOf: modeOf, board: newBoard(selected.Jobs, cmp.Or(o.Parallel, runtime.NumCPU())),
-		seen: map[string]ci.JobResult{}, stops: map[string]context.CancelCauseFunc{},
-		ends: make(chan ci.JobResult), handler: emit,
-		masks: mask.New(slices.Collect(maps.Values(o.Secrets))...),
+		logs: logNames{}, ends: make(chan ci.JobResult), handler: emit, masks: mask.New(slices.Collect(maps.Values(o.Secrets))...),
 		result: ci.Result{
 			ID: o.Folder.ID, File: plan.File, Workflow: plan.Name, Event: plan.Event, Commit: o.Commit, Dirty: o.Dirty,
 			Started: time.Now(), NotReproduced: slices.Clone(plan.NotReproduced), Folder: o.Folder.Folder,
 		},
 	}
-	r.logs = logNames(selected.Jobs, o.Folder, nil)
 	for _, job := range selected.Jobs {
 		if job.NotHere != "" && modeOf[job.Key] != assume {
 			r.emit(ci.Event{Kind: ci.Line, Text: "Not run here: " + job.NotHere})
@@ -75,13 +77,16 @@ func Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (c
 	}
 	r.emit(ci.Event{Kind: ci.RunStarted, Plan: selected})
 	r.loop(ctx)
-	r.finish()
+	for _, l := range r.board.legs {
+		r.result.Jobs = append(r.result.Jobs, l.result)
+	}
+	r.result.Ended, r.result.Conclusion = time.Now(), conclude(r.result.Jobs)
 	err = o.Folder.Save(r.result)
 	r.emit(ci.Event{Kind: ci.RunEnded, Conclusion: r.result.Conclusion, Result: &r.result})
 	return r.result, err
 }
 
-// run is the state of a run. Only the goroutine of loop uses board, seen and stops.
+// run is the state of a run. Only the goroutine of loop uses plan, modeOf, board and logs.
 type run struct {
 	Options
 	handler ci.EventHandler
@@ -91,10 +96,7 @@ type run struct {
 	modeOf map[string]mode
 	board  *board
 	masks  *mask.Set
-	logs   map[string]string
-	// seen has the results as dependent legs see them, by key.
-	seen   map[string]ci.JobResult
-	stops  map[string]context.CancelCauseFunc
+	logs   logNames
 	ends   chan ci.JobResult
 	result ci.Result
 }
@@ -105,63 +107,55 @@ func (r *run) loop(ctx context.Context) {
 	for {
 		if interrupted != nil && ctx.Err() != nil {
 			interrupted = nil
-			r.interrupt()
+			r.stop(r.board.legs, ci.Cancelled, "the run was interrupted")
 		}
-		r.judge()
-		for _, job := range r.board.start() {
-			r.start(ctx, job)
+		// A leg that should not run ends at once, which can make further legs due.
+		for due := r.board.due(); len(due) > 0; due = r.board.due() {
+			for _, l := range due {
+				r.judge(l)
+			}
 		}
-		if !r.board.running() {
-			r.dropAll(ci.Failure, "dependency cycle in `needs`")
+		for _, l := range r.board.start() {
+			r.start(ctx, l)
+		}
+		if len(r.board.in(running)) == 0 {
+			r.stop(r.board.legs, ci.Failure, "dependency cycle in `needs`")
 			return
 		}
 		select {
 		case result := <-r.ends:
-			r.end(result)
+			r.end(r.board.byKey[result.Key], result)
 		case <-interrupted:
 		}
 	}
 }
 
-func (r *run) interrupt() {
-	const reason = "the run was interrupted"
-	r.dropAll(ci.Cancelled, reason)
-	for _, stop := range r.stops {
-		stop(&Stopped{ci.Cancelled, reason})
+// judge evaluates the condition of a leg whose needs have ended, and queues, expands or ends it.
+func (r *run) judge(l *leg) {
+	if l.state != waiting { // stopped because another leg failed
+		return
 	}
-}
-
-// judge evaluates the conditions of all legs whose needs have ended. A leg that should not run ends
-// at once, which can make further legs due.
-func (r *run) judge() {
-	for due := r.board.due(); len(due) > 0; due = r.board.due() {
-		for _, job := range due {
-			if r.board.byKey[job.Key].state != waiting { // dropped because another leg failed
-				continue
-			}
-			if r.modeOf[job.Key] == assume {
-				if job.Later == "" || r.expand(job) != nil {
-					r.board.move(job.Key, queued)
-				}
-				continue
-			}
-			wanted, why, err := r.Runner.ShouldRun(r.plan, job, r.needs(job))
-			if err == nil && wanted && job.Later != "" {
-				if err = r.expand(job); err == nil {
-					continue
-				}
-			}
-			switch {
-			case err != nil:
-				r.drop(job, ci.Failure, err.Error())
-			case !wanted:
-				r.drop(job, ci.Skipped, why)
-			case job.NotHere != "":
-				r.drop(job, ci.Skipped, job.NotHere)
-			default:
-				r.board.move(job.Key, queued)
-			}
+	if r.modeOf[l.Key] == assume {
+		if l.Later == "" || r.expand(l.Job) != nil {
+			l.state = queued
 		}
+		return
+	}
+	wanted, why, err := r.Runner.ShouldRun(r.plan, l.Job, r.needs(l.Job))
+	if err == nil && wanted && l.Later != "" {
+		if err = r.expand(l.Job); err == nil {
+			return
+		}
+	}
+	switch {
+	case err != nil:
+		r.drop(l, ci.Failure, err.Error())
+	case !wanted:
+		r.drop(l, ci.Skipped, why)
+	case l.NotHere != "":
+		r.drop(l, ci.Skipped, l.NotHere)
+	default:
+		l.state = queued
 	}
 }
 
@@ -178,64 +172,64 @@ func (r *run) expand(job ci.Job) error {
 		r.notice(n)
 	}
 	r.plan = r.plan.Replace(job.Key, legs.Jobs)
-	r.logs = logNames(r.plan.Jobs, r.Folder, r.logs)
-	r.board.replace(job.Key, r.plan.Jobs)
+	delete(r.board.byKey, job.Key)
+	r.board.adopt(r.plan.Jobs)
 	r.emit(ci.Event{Kind: ci.PlanChanged, Plan: r.plan})
 	return nil
 }
 
-// needs returns the results of the job's direct and indirect needs.
+// needs returns the results of the job's direct and indirect needs, as the job sees them.
 func (r *run) needs(job ci.Job) map[string]ci.JobResult {
-	needs, all := maps.Clone(r.seen), r.plan.Ancestors(map[string]bool{job.Key: true})
-	maps.DeleteFunc(needs, func(key string, _ ci.JobResult) bool { return !all[key] })
+	needs := map[string]ci.JobResult{}
+	for key := range r.plan.Ancestors(map[string]bool{job.Key: true}) {
+		l := r.board.byKey[key]
+		if l == nil || l.state != ended {
+			continue
+		}
+		seen := forDependants(l.result)
+		elsewhere := l.Elsewhere && seen.Reason == r.masks.Text(l.NotHere) // there it runs, and can pass
+		if seen.Conclusion == ci.Skipped && (r.modeOf[key] == assume || elsewhere) {
+			seen.Conclusion = ci.Success
+		}
+		needs[key] = seen
+	}
 	return needs
 }
 
 // start runs a leg. Its context is independent of ctx: only the loop cancels it, with a cause.
-func (r *run) start(ctx context.Context, job ci.Job) {
-	own, stop := context.WithCancelCause(context.WithoutCancel(ctx))
-	r.stops[job.Key] = stop
+func (r *run) start(ctx context.Context, l *leg) {
+	ctx, l.stop = context.WithCancelCause(context.WithoutCancel(ctx))
 	a := &attempt{
-		run:     r,
-		plan:    r.plan,
-		job:     job,
-		mode:    r.modeOf[job.Key],
-		needs:   r.needs(job),
-		log:     r.logs[job.Key],
-		started: time.Now(),
+		run: r, plan: r.plan, job: l.Job, mode: r.modeOf[l.Key], needs: r.needs(l.Job),
+		log: r.logs.next(r.Folder, l.Key), started: time.Now(),
 	}
-	go func() { r.ends <- a.perform(own) }()
+	go func() { r.ends <- withJob(a.perform(ctx), a.job) }()
 }
 
-// end records the result of a leg.
-func (r *run) end(result ci.JobResult) {
-	key := result.Key
-	if stop := r.stops[key]; stop != nil {
-		stop(nil)
-		delete(r.stops, key)
+// end records the result of a leg. If it fails fast, end stops the other legs of its job.
+func (r *run) end(l *leg, result ci.JobResult) {
+	if l.state == running {
+		l.stop(nil)
 	}
-	r.board.move(key, ended)
-	seen := forDependants(result)
-	job := r.board.byKey[key].job
-	elsewhere := job.Elsewhere && result.Reason == r.masks.Text(job.NotHere) // there it runs, and can pass
-	if result.Conclusion == ci.Skipped && (r.modeOf[key] == assume || elsewhere) {
-		seen.Conclusion = ci.Success
-	}
-	r.seen[key] = seen
-	r.result.Jobs = append(r.result.Jobs, result)
+	l.state, l.result = ended, result
 	r.emit(ci.Event{
-		Kind: ci.JobEnded, Job: key, Conclusion: result.Conclusion, Cached: result.Cached, Text: result.Reason,
+		Kind: ci.JobEnded, Job: l.Key, Conclusion: result.Conclusion, Cached: result.Cached, Text: result.Reason,
 	})
-	if result.Conclusion != ci.Failure || !job.FailFast || job.ContinueOnError {
-		return
+	if result.Conclusion == ci.Failure && l.FailFast && !l.ContinueOnError {
+		other := func(other *leg) bool { return group(other.Job) != group(l.Job) }
+		r.stop(slices.DeleteFunc(slices.Clone(r.board.legs), other), ci.Cancelled, l.Key+" failed, and the job fails fast")
 	}
-	running, unstarted := r.board.siblings(job)
-	reason := key + " failed, and the job fails fast"
-	for _, sibling := range running {
-		r.stops[sibling.Key](&Stopped{ci.Cancelled, reason})
-	}
-	for _, sibling := range unstarted {
-		r.drop(sibling, ci.Cancelled, reason)
+}
+
+// stop stops the running ones of the legs, and ends those that have not started.
+func (r *run) stop(legs []*leg, conclusion ci.Conclusion, reason string) {
+	for _, l := range legs {
+		switch l.state {
+		case running:
+			l.stop(&Stopped{conclusion, reason})
+		case waiting, queued:
+			r.drop(l, conclusion, reason)
+		}
 	}
 }
 
@@ -249,19 +243,11 @@ func forDependants(result ci.JobResult) ci.JobResult {
 }
 
 // drop ends a leg without running it.
-func (r *run) drop(job ci.Job, conclusion ci.Conclusion, reason string) {
+func (r *run) drop(l *leg, conclusion ci.Conclusion, reason string) {
 	now := time.Now()
 	result := ci.JobResult{Conclusion: conclusion, Reason: r.masks.Text(reason), Started: now, Ended: now}
-	result.NotHere = job.NotHere != "" && reason == job.NotHere && !job.Elsewhere
-	r.end(withJob(result, job))
-}
-
-func (r *run) dropAll(conclusion ci.Conclusion, reason string) {
-	for _, job := range r.board.unstarted() {
-		if r.board.byKey[job.Key].state != ended { // fail-fast may have ended it
-			r.drop(job, conclusion, reason)
-		}
-	}
+	result.NotHere = l.NotHere != "" && reason == l.NotHere && !l.Elsewhere
+	r.end(l, withJob(result, l.Job))
 }
 
 // withJob sets the fields that identify the job in the plan.
@@ -278,17 +264,6 @@ func (r *run) notice(n ci.Notice) {
 	if !slices.Contains(r.result.NotReproduced, n) {
 		r.result.NotReproduced = append(r.result.NotReproduced, n)
 	}
-}
-
-// finish sorts the jobs in the order of the plan and sets the result of the run.
-func (r *run) finish() {
-	order := map[string]int{}
-	for i, job := range r.plan.Jobs {
-		order[job.Key] = i
-	}
-	slices.SortFunc(r.result.Jobs, func(a, b ci.JobResult) int { return order[a.Key] - order[b.Key] })
-	r.result.Ended = time.Now()
-	r.result.Conclusion = conclude(r.result.Jobs)
 }
 
 // conclude returns the conclusion of a run with these jobs.

@@ -86,11 +86,11 @@ func newFolder(t *testing.T) *artifacts.Run {
 	return folder
 }
 
-func perform(ctx context.Context, t *testing.T, p *player, o Options, jobs ...ci.Job) (ci.Result, []ci.Event) {
+func perform(ctx context.Context, t *testing.T, p *player, s Settings, jobs ...ci.Job) (ci.Result, []ci.Event) {
 	t.Helper()
 	p.began = time.Now()
 	var events []ci.Event
-	o.Runner, o.Folder = p, newFolder(t)
+	o := Options{Settings: s, Runner: p, Folder: newFolder(t)}
 	if o.Parallel == 0 {
 		o.Parallel = 9
 	}
@@ -117,7 +117,7 @@ func job(key string, needs ...string) ci.Job { return ci.Job{Key: key, Needs: ne
 func TestStagesAreNoBarriers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &player{takes: map[string]time.Duration{"slow": 10 * time.Second, "quick": time.Second, "after": time.Second}}
-		r, events := perform(t.Context(), t, p, Options{}, job("slow"), job("quick"), job("after", "quick"))
+		r, events := perform(t.Context(), t, p, Settings{}, job("slow"), job("quick"), job("after", "quick"))
 		require.Equal(t, ci.Success, r.Conclusion)
 		require.Contains(t, p.log, "1s start after")
 		require.Equal(t, 10*time.Second, r.Ended.Sub(r.Started))
@@ -135,7 +135,7 @@ func TestRun_SkipsDependantsOfFailedJobs(t *testing.T) {
 		broken := job("odd")
 		broken.ID = "broken"
 		r, events := perform(
-			t.Context(), t, p, Options{}, job("test"), job("deploy", "test"), job("smoke", "deploy"), job("report", "test"),
+			t.Context(), t, p, Settings{}, job("test"), job("deploy", "test"), job("smoke", "deploy"), job("report", "test"),
 			broken, job("lint"),
 		)
 		require.Equal(t, map[string]ci.Conclusion{
@@ -161,7 +161,7 @@ func TestContinueOnError(t *testing.T) {
 		p := &player{ends: map[string]ci.Conclusion{"beta": ci.Failure}}
 		beta := job("beta")
 		beta.ContinueOnError = true
-		r, _ := perform(t.Context(), t, p, Options{}, beta, job("after", "beta"))
+		r, _ := perform(t.Context(), t, p, Settings{}, beta, job("after", "beta"))
 		require.Equal(t, map[string]ci.Conclusion{"beta": ci.Failure, "after": ci.Success}, conclusions(r))
 		require.Equal(t, ci.Success, r.Conclusion)
 	})
@@ -175,7 +175,7 @@ func TestFailFast(t *testing.T) {
 			ends:  map[string]ci.Conclusion{"t1": ci.Failure},
 		}
 		r, _ := perform(
-			t.Context(), t, p, Options{}, leg("t1"), leg("t2"), leg("t3"), job("other"), job("after", "t1", "t2", "t3"),
+			t.Context(), t, p, Settings{}, leg("t1"), leg("t2"), leg("t3"), job("other"), job("after", "t1", "t2", "t3"),
 		)
 		require.Equal(t, map[string]ci.Conclusion{
 			"t1": ci.Failure, "t2": ci.Cancelled, "t3": ci.Cancelled, "other": ci.Success, "after": ci.Skipped,
@@ -189,7 +189,7 @@ func TestFailFast(t *testing.T) {
 		p := &player{ends: map[string]ci.Conclusion{"t1": ci.Failure}, takes: map[string]time.Duration{"t2": time.Second}}
 		one, two := leg("t1"), leg("t2")
 		one.ContinueOnError, two.ContinueOnError = true, true
-		r, _ := perform(t.Context(), t, p, Options{}, one, two)
+		r, _ := perform(t.Context(), t, p, Settings{}, one, two)
 		require.Equal(t, ci.Success, r.Jobs[1].Conclusion, "a failure with continue-on-error cancels no other leg")
 	})
 }
@@ -199,7 +199,7 @@ func TestTimeout(t *testing.T) {
 		p := &player{takes: map[string]time.Duration{"slow": time.Hour, "slowest": 24 * time.Hour}}
 		slow := job("slow")
 		slow.Timeout = time.Minute
-		r, _ := perform(t.Context(), t, p, Options{}, slow, job("slowest"))
+		r, _ := perform(t.Context(), t, p, Settings{}, slow, job("slowest"))
 		require.Equal(t, ci.Cancelled, r.Jobs[0].Conclusion, "as on GitHub")
 		require.Equal(t, "it took longer than 1m0s", r.Jobs[0].Reason)
 		require.Equal(t, time.Minute, r.Jobs[0].Ended.Sub(r.Jobs[0].Started))
@@ -215,7 +215,7 @@ func TestInterrupt(t *testing.T) {
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 		defer cancel()
-		r, events := perform(ctx, t, p, Options{}, job("done"), job("long"), job("after", "long"), job("cleanup", "long"))
+		r, events := perform(ctx, t, p, Settings{}, job("done"), job("long"), job("after", "long"), job("cleanup", "long"))
 		require.Equal(t, map[string]ci.Conclusion{
 			"done": ci.Success, "long": ci.Cancelled, "after": ci.Cancelled, "cleanup": ci.Cancelled,
 		}, conclusions(r))
@@ -238,7 +238,7 @@ func TestRun_AddsLegsDuringTheRun(t *testing.T) {
 		part, broken := job("part", "plan"), job("empty", "plan")
 		part.Later, broken.Later = "its matrix is an output", "broken"
 		p := &player{takes: map[string]time.Duration{"plan": time.Second, "part (1)": time.Second, "part (2)": time.Minute}}
-		r, events := perform(t.Context(), t, p, Options{}, part, job("plan"), job("after", "part"), broken)
+		r, events := perform(t.Context(), t, p, Settings{}, part, job("plan"), job("after", "part"), broken)
 		require.Equal(t, map[string]ci.Conclusion{
 			"plan": ci.Success, "part (1)": ci.Success, "part (2)": ci.Success, "after": ci.Success, "empty": ci.Failure,
 		}, conclusions(r))
@@ -252,7 +252,7 @@ func TestRun_AddsLegsDuringTheRun(t *testing.T) {
 
 func TestRun_FailsJobsInADependencyCycle(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, _ := perform(t.Context(), t, &player{}, Options{}, job("a", "b"), job("b", "a"), job("c"))
+		r, _ := perform(t.Context(), t, &player{}, Settings{}, job("a", "b"), job("b", "a"), job("c"))
 		require.Equal(t, map[string]ci.Conclusion{"a": ci.Failure, "b": ci.Failure, "c": ci.Success}, conclusions(r))
 	})
 }
@@ -261,7 +261,7 @@ func TestRun_ReportsPanicsOfTheRunner(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fail := func(Inputs, ci.EventHandler) ci.JobResult { panic("nil map") }
 		p := &player{does: map[string]func(Inputs, ci.EventHandler) ci.JobResult{"bad": fail}}
-		r, _ := perform(t.Context(), t, p, Options{}, job("bad"), job("good"))
+		r, _ := perform(t.Context(), t, p, Settings{}, job("bad"), job("good"))
 		require.Equal(t, map[string]ci.Conclusion{"bad": ci.Failure, "good": ci.Success}, conclusions(r))
 		require.Equal(t, "the runner panicked: nil map", r.Jobs[0].Reason)
 	})
@@ -287,7 +287,7 @@ func TestRun_MasksSecrets(t *testing.T) {
 		j := job("j")
 		j.Secrets = []string{"PASSWORD", "PIN"}
 		r, events := perform(t.Context(), t, &player{does: map[string]func(Inputs, ci.EventHandler) ci.JobResult{"j": talk}},
-			Options{Secrets: map[string]string{"PASSWORD": "hunter2hunter2", "PIN": "123", "OTHER": ""}}, j)
+			Settings{Secrets: map[string]string{"PASSWORD": "hunter2hunter2", "PIN": "123", "OTHER": ""}}, j)
 		var lines []string
 		for _, e := range events {
 			if e.Kind == ci.Line {
@@ -325,7 +325,10 @@ func TestJobEmitter_HoldsBackLinesOnlyBriefly(t *testing.T) {
 }
 
 func TestLogNames_AreUnique(t *testing.T) {
-	names := logNames([]ci.Job{{Key: "t (a/b)"}, {Key: "t (a b)"}, {Key: "T (a b)"}}, &artifacts.Run{}, nil)
+	names, used := map[string]string{}, logNames{}
+	for _, key := range []string{"t (a/b)", "t (a b)", "T (a b)"} {
+		names[key] = used.next(&artifacts.Run{}, key)
+	}
 	require.Equal(
 		t, map[string]string{"t (a/b)": "logs/t__a_b_.log", "t (a b)": "logs/t__a_b_-2.log", "T (a b)": "logs/T__a_b_-3.log"},
 		names,

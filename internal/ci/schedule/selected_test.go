@@ -28,9 +28,9 @@ func TestRun_LeavesOutJobsOfOtherMachines(t *testing.T) {
 	var said []string
 	run := func(jobs ...string) (ci.Result, error) {
 		said = nil
+		o := Options{Runner: &player{}, Folder: newFolder(t), Settings: Settings{Selection: Selection{Jobs: jobs}}}
 		return Run(
-			t.Context(), Options{Runner: &player{}, Folder: newFolder(t), Selection: Selection{Jobs: jobs}}, plan,
-			func(e ci.Event) { said = append(said, string(e.Kind)+e.Text) },
+			t.Context(), o, plan, func(e ci.Event) { said = append(said, string(e.Kind)+e.Text) },
 		)
 	}
 	result, err := run()

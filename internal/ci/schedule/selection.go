@@ -1,6 +1,7 @@
 package schedule
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -25,10 +26,11 @@ type Selection struct {
 type mode int
 
 const (
-	normal mode = iota // use the cached result for the same inputs, or run
-	fresh              // run
-	reuse              // use the latest successful result, or run
-	assume             // use the latest successful result, or assume success
+	unselected mode = iota
+	normal          // use the cached result for the same inputs, or run
+	fresh           // run
+	reuse           // use the latest successful result, or run
+	assume          // use the latest successful result, or assume success
 )
 
 // Selected returns a plan with only the selected legs.
@@ -44,10 +46,7 @@ func choose(plan *ci.Plan, s Selection) (*ci.Plan, map[string]mode, error) {
 		return nil, nil, err
 	}
 	selected := *plan
-	selected.Jobs = slices.DeleteFunc(slices.Clone(plan.Jobs), func(j ci.Job) bool {
-		_, chosen := modeOf[j.Key]
-		return !chosen
-	})
+	selected.Jobs = slices.DeleteFunc(slices.Clone(plan.Jobs), func(j ci.Job) bool { return modeOf[j.Key] == unselected })
 	return &selected, modeOf, nil
 }
 
@@ -72,39 +71,22 @@ func runnable(plan *ci.Plan, modeOf map[string]mode) error {
 // modes returns the mode of each selected leg.
 func modes(plan *ci.Plan, s Selection) (map[string]mode, error) {
 	jobs, err := find(plan, s.Jobs)
-	if err != nil {
+	from, fromErr := find(plan, s.From)
+	if err = cmp.Or(err, fromErr); err != nil {
 		return nil, err
 	}
-	from, err := find(plan, s.From)
-	if err != nil {
-		return nil, err
-	}
-	modeOf := map[string]mode{}
-	needed, needs := normal, plan.Ancestors(jobs)
-	switch {
-	case len(s.Jobs) == 0:
-		for _, j := range plan.Jobs {
-			jobs[j.Key] = true
-		}
-	case s.Alone:
-		needed = assume
-	}
-	for key := range needs {
-		modeOf[key] = needed
-	}
-	for key := range jobs {
-		modeOf[key] = normal
-	}
-	if len(from) == 0 {
-		return modeOf, nil
-	}
-	rerun := plan.Dependants(from)
-	for key := range modeOf {
-		switch {
-		case from[key] || rerun[key]:
-			modeOf[key] = fresh
-		case modeOf[key] == normal:
-			modeOf[key] = reuse
+	modeOf, needs, rerun := map[string]mode{}, plan.Ancestors(jobs), plan.Dependants(from)
+	for _, j := range plan.Jobs {
+		switch named := len(s.Jobs) == 0 || jobs[j.Key]; {
+		case !named && !needs[j.Key]: // unselected
+		case from[j.Key] || rerun[j.Key]:
+			modeOf[j.Key] = fresh
+		case !named && s.Alone:
+			modeOf[j.Key] = assume
+		case len(from) > 0:
+			modeOf[j.Key] = reuse
+		default:
+			modeOf[j.Key] = normal
 		}
 	}
 	return modeOf, nil

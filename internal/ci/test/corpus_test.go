@@ -18,6 +18,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/pipeline"
+	"github.com/paws360/pawskind/internal/ci/schedule"
 	"github.com/paws360/pawskind/internal/ci/workflow"
 )
 
@@ -135,7 +136,7 @@ func check(t *testing.T, folder string, want expectation) {
 	if want.PlanOnly {
 		return
 	}
-	result := r.run(plan, pipeline.Options{Trigger: trigger, Secrets: want.Secrets})
+	result := r.run(plan, pipeline.Options{Trigger: trigger, Settings: schedule.Settings{Secrets: want.Secrets}})
 	judge(t, r, result, want)
 }
 

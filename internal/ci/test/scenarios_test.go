@@ -176,7 +176,8 @@ func TestOnlyWhatFailedRunsAgain(t *testing.T) {
 	require.Equal(t, "failure", states(result)["unit"])
 
 	r.write("unit.sh", "echo '<testsuite tests=\"3\"/>' > report.xml\n")
-	result = r.run(r.plan(stages), pipeline.Options{Selection: schedule.Selection{From: []string{"unit"}}})
+	from := schedule.Settings{Selection: schedule.Selection{From: []string{"unit"}}}
+	result = r.run(r.plan(stages), pipeline.Options{Settings: from})
 	require.Equal(t, ci.Success, result.Conclusion)
 	require.Equal(t, "cached", states(result)["lint"])
 	require.Equal(t, "cached", states(result)["docs"])

@@ -34,7 +34,8 @@ func repository(t *testing.T, yaml string, files map[string]string) *world {
 func (w *world) run(t *testing.T, ctx context.Context) *world { //nolint:revive // t comes first in test helpers
 	t.Helper()
 	var err error
-	o := pipeline.Options{Runner: "host", NoCache: true, Secrets: w.secrets}
+	o := pipeline.Options{Runner: "host", NoCache: true}
+	o.Secrets = w.secrets
 	w.result, err = w.pipeline.Run(ctx, o, w.plan(stages), w.onEvent)
 	require.NoError(t, err)
 	return w
