@@ -64,7 +64,8 @@ func Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (c
 	}
 	r := &run{
 		Options: o, plan: selected, modeOf: modeOf, board: newBoard(selected.Jobs, cmp.Or(o.Parallel, runtime.NumCPU())),
-		logs: logNames{}, ends: make(chan ci.JobResult), handler: emit, masks: mask.New(slices.Collect(maps.Values(o.Secrets))...),
+		logs: logNames{}, ends: make(chan ci.JobResult), handler: emit,
+		masks: mask.New(slices.Collect(maps.Values(o.Secrets))...),
 		result: ci.Result{
 			ID: o.Folder.ID, File: plan.File, Workflow: plan.Name, Event: plan.Event, Commit: o.Commit, Dirty: o.Dirty,
 			Started: time.Now(), NotReproduced: slices.Clone(plan.NotReproduced), Folder: o.Folder.Folder,

@@ -209,9 +209,9 @@ func (b *builder) localActions(owner *yaml.Node, seen map[string]bool) (texts []
 		if err != nil { // without both files, an earlier step may create one during the run
 			content, _ = os.ReadFile(filepath.Join(b.repo, uses[2:], "action.yaml"))
 		}
-		if action, err := parseYAML(content); err == nil {
+		if action, err := parseYAML(content); err == nil && action != nil {
 			texts = slices.Concat(texts, []string{text(action)}, b.localActions(child(action, "runs"), seen))
-		} else {
+		} else if len(content) > 0 {
 			texts = append(texts, string(content))
 		}
 	}
