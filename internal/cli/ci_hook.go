@@ -9,10 +9,10 @@ import (
 
 // CIInstallHook installs or removes the pre-push hook.
 func (a *App) CIInstallHook(ctx context.Context, remove bool) error {
-	return a.installHook(ctx, githook.PrePush, remove)
+	return installHook(ctx, a, githook.PrePush, remove)
 }
 
-func (a *App) installHook(ctx context.Context, h githook.Hook, remove bool) error {
+func installHook(ctx context.Context, a *App, h githook.Hook, remove bool) error {
 	if !remove {
 		file, err := h.Install(ctx, a.Config.Root)
 		if err == nil {

@@ -69,5 +69,5 @@ func (a *App) DiffExplain(ctx context.Context, key, target string) error {
 
 // DiffInstallHook installs or removes the hook that updates the operator's comparison after a git pull.
 func (a *App) DiffInstallHook(ctx context.Context, remove bool) error {
-	return a.installHook(ctx, githook.PostMerge, remove)
+	return installHook(ctx, a, githook.PostMerge, remove)
 }

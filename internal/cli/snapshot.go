@@ -83,7 +83,7 @@ func (a *App) SnapshotInstallHook(ctx context.Context, remove bool) error {
 			return err
 		}
 	}
-	return a.installHook(ctx, githook.PostCheckout(a.Config.Root), remove)
+	return installHook(ctx, a, githook.PostCheckout(a.Config.Root), remove)
 }
 
 // SnapshotSwitch exchanges the databases' data after a change of the git branch.
