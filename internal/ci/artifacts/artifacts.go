@@ -13,6 +13,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -97,52 +98,46 @@ type Run struct {
 	ID       string
 	Workflow string
 	Folder   string
+	number   int
 }
 
 // Begin creates the folder of a new run of a workflow file.
 func (s *Store) Begin(file string) (*Run, error) {
-	r := &Run{Workflow: Workflow(file)}
-	fail := func(err error) error {
-		return problem.New(problem.FileFailed, "cannot create the folder of a run in %s", s.Root).Because(err)
+	number, err := s.nextNumber()
+	r := s.run(Workflow(file), number)
+	if err == nil {
+		err = cmp.Or(os.MkdirAll(r.Artifacts(), 0o755), os.MkdirAll(filepath.Join(r.Folder, LogsFolder), 0o755))
 	}
+	if err != nil {
+		return nil, problem.New(problem.FileFailed, "cannot create the folder of a run in %s", s.Root).Because(err)
+	}
+	return &r, nil
+}
+
+// nextNumber reserves a number that is higher than all so far, even if the counter file was lost.
+func (s *Store) nextNumber() (int, error) {
 	if err := os.MkdirAll(s.Root, 0o755); err != nil {
-		return nil, fail(err)
+		return 0, err
 	}
 	counter, err := tree.Lock(filepath.Join(s.Root, lastRun), syscall.LOCK_EX)
 	if err != nil {
-		return nil, fail(err)
+		return 0, err
 	}
 	defer func() { _ = counter.Close() }()
-	number, err := s.newest(counter.Name())
-	if err != nil {
-		return nil, fail(err)
-	}
-	r.ID = strconv.Itoa(number + 1)
-	r.Folder = filepath.Join(s.Root, r.Workflow, r.ID)
-	for _, folder := range []string{ArtifactsFolder, LogsFolder} {
-		if err := os.MkdirAll(filepath.Join(r.Folder, folder), 0o755); err != nil {
-			return nil, fail(err)
-		}
-	}
-	if err := os.WriteFile(counter.Name(), []byte(r.ID+"\n"), 0o644); err != nil {
-		return nil, fail(err)
-	}
-	return r, nil
-}
-
-// newest returns the highest run number so far, even if the counter file was lost.
-func (s *Store) newest(counter string) (int, error) {
-	content, err := os.ReadFile(counter)
+	content, err := io.ReadAll(counter)
 	if err != nil {
 		return 0, err
 	}
 	newest, _ := strconv.Atoi(strings.TrimSpace(string(content)))
-	runs, err := s.runs()
-	for _, r := range runs {
-		number, _ := strconv.Atoi(r.ID)
-		newest = max(newest, number)
+	for _, r := range s.runs() {
+		newest = max(newest, r.number)
 	}
-	return newest, err
+	return newest + 1, os.WriteFile(counter.Name(), fmt.Appendln(nil, newest+1), 0o644)
+}
+
+func (s *Store) run(workflow string, number int) Run {
+	id := strconv.Itoa(number)
+	return Run{ID: id, Workflow: workflow, Folder: filepath.Join(s.Root, workflow, id), number: number}
 }
 
 // Artifacts returns the folder that has one subfolder per artifact.
@@ -182,12 +177,8 @@ type Entry struct {
 
 // List returns all stored runs, the newest first.
 func (s *Store) List() ([]Entry, error) {
-	runs, err := s.runs()
-	if err != nil {
-		return nil, problem.New(problem.FileFailed, "cannot read %s", s.Root).Because(err)
-	}
 	var entries []Entry
-	for _, r := range runs {
+	for _, r := range s.runs() {
 		if e, err := read(r); err == nil { // otherwise it was removed in the meantime
 			entries = append(entries, e)
 		}
@@ -196,60 +187,55 @@ func (s *Store) List() ([]Entry, error) {
 }
 
 // runs returns the folders of all runs, the newest first.
-func (s *Store) runs() ([]Run, error) {
-	folders, err := fs.Glob(os.DirFS(s.Root), "*/*")
+func (s *Store) runs() []Run {
+	folders, _ := fs.Glob(os.DirFS(s.Root), "*/*") // only a pattern can cause an error
 	var runs []Run
 	for _, folder := range folders {
-		workflow, id := path.Split(folder)
-		if number, err := strconv.Atoi(id); err == nil && strconv.Itoa(number) == id {
-			runs = append(runs, Run{ID: id, Workflow: path.Clean(workflow), Folder: filepath.Join(s.Root, folder)})
+		workflow, id, _ := strings.Cut(folder, "/")
+		if number, _ := strconv.Atoi(id); strconv.Itoa(number) == id {
+			runs = append(runs, s.run(workflow, number))
 		}
 	}
-	slices.SortFunc(runs, func(a, b Run) int {
-		x, _ := strconv.Atoi(a.ID)
-		y, _ := strconv.Atoi(b.ID)
-		return y - x
-	})
-	return runs, err
+	slices.SortFunc(runs, func(a, b Run) int { return b.number - a.number })
+	return runs
 }
 
 func read(r Run) (Entry, error) {
-	e := Entry{Run: r}
 	info, err := os.Stat(r.Folder)
 	if err != nil {
-		return e, err
+		return Entry{}, fmt.Errorf("read run %s: %w", r.ID, err)
 	}
-	e.Modified = info.ModTime()
-	if content, err := os.ReadFile(filepath.Join(r.Folder, ResultFile)); err == nil {
-		var result ci.Result
-		if json.Unmarshal(content, &result) == nil {
-			e.Result, e.Modified = &result, result.Ended
+	e := Entry{Run: r, Bytes: tree.Size(r.Folder), Modified: info.ModTime()}
+	var result ci.Result
+	content, _ := os.ReadFile(filepath.Join(r.Folder, ResultFile)) // an active run has none
+	if json.Unmarshal(content, &result) == nil {
+		e.Result, e.Modified = &result, result.Ended
+	}
+	e.Artifacts, err = Names(r.Artifacts())
+	return e, err
+}
+
+// Names returns the sorted names of the artifacts in a folder. A missing folder has none.
+func Names(folder string) ([]string, error) {
+	entries, err := os.ReadDir(folder)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("find artifacts: %w", err)
+	}
+	var names []string
+	for _, e := range entries {
+		if e.IsDir() {
+			names = append(names, e.Name())
 		}
 	}
-	names, err := os.ReadDir(r.Artifacts())
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return e, err
-	}
-	for _, n := range names {
-		e.Artifacts = append(e.Artifacts, n.Name())
-	}
-	e.Bytes = tree.Size(r.Folder)
-	return e, nil
+	return names, nil
 }
 
 // Find returns the run with the given number.
 func (s *Store) Find(id string) (Entry, error) {
-	runs, err := s.runs()
-	if err != nil {
-		return Entry{}, problem.New(problem.FileFailed, "cannot read %s", s.Root).Because(err)
+	for _, r := range s.runs() {
+		if r.ID == id {
+			return read(r)
+		}
 	}
-	i := slices.IndexFunc(runs, func(r Run) bool { return r.ID == id })
-	if i < 0 {
-		return Entry{}, problem.New(problem.RunUnknown, "there is no run %s", id)
-	}
-	e, err := read(runs[i])
-	if err != nil {
-		err = fmt.Errorf("read run %s: %w", id, err)
-	}
-	return e, err
+	return Entry{}, problem.New(problem.RunUnknown, "there is no run %s", id)
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci/expression"
 	"github.com/paws360/pawskind/internal/ci/schema"
+	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/ci/workflow"
 )
 
@@ -56,7 +57,7 @@ func (t *task) use(ctx context.Context) error {
 	}
 	if local, is := strings.CutPrefix(uses, "./"); is {
 		folder := filepath.Join(t.machine.workspace(), filepath.FromSlash(local))
-		if !t.machine.disk.isFolder(folder) {
+		if !t.machine.disk.IsFolder(folder) {
 			return fmt.Errorf("the action %s is not in the workspace: is actions/checkout run before it?", uses)
 		}
 		return t.action(ctx, folder)
@@ -88,7 +89,7 @@ func (t *task) use(ctx context.Context) error {
 // bring copies an action into the leg's folder, which a container shares, and runs it there.
 func (t *task) bring(ctx context.Context, folder string) error {
 	place := t.machine.next("action")
-	if err := (disk{}).copy(folder, t.machine.disk, place); err != nil {
+	if err := (tree.Disk{}).Copy(folder, t.machine.disk, place); err != nil {
 		return fmt.Errorf("copy the action %s: %w", t.step.Uses, err)
 	}
 	return t.action(ctx, place)
@@ -110,7 +111,7 @@ type manifest struct {
 
 // action runs the action in a folder.
 func (t *task) action(ctx context.Context, folder string) error {
-	action, err := readAction(t.diskOf(folder), folder)
+	action, err := readAction(t.machine.disk, folder)
 	if err != nil {
 		return fmt.Errorf("the action %s: %w", t.step.Uses, err)
 	}
@@ -136,20 +137,12 @@ func (t *task) action(ctx context.Context, folder string) error {
 	}
 }
 
-// diskOf returns the disk for a folder of the leg or of a fetched action.
-func (t *task) diskOf(folder string) disk {
-	if _, _, err := t.machine.disk.at(folder); err != nil {
-		return disk{}
-	}
-	return t.machine.disk
-}
-
 // maxManifest is the maximum size of an action.yml in bytes.
 const maxManifest = 1 << 20
 
-func readAction(d disk, folder string) (*manifest, error) {
+func readAction(d tree.Disk, folder string) (*manifest, error) {
 	for _, name := range []string{"action.yml", "action.yaml"} {
-		content, err := d.read(filepath.Join(folder, name), maxManifest)
+		content, err := d.Read(filepath.Join(folder, name), maxManifest)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -48,14 +49,10 @@ func (t artifactStep) upload(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		relative, err := filepath.Rel(root, file)
-		if err == nil {
-			to := filepath.Join(target, relative)
-			_ = os.Remove(to) // the cache may share this file, so it must not be overwritten in place
-			// GitHub keeps no permissions.
-			err = errors.Join(t.machine.disk.copyFile(file, disk{}, to), os.Chmod(to, 0o644))
-		}
-		if err != nil {
+		to := filepath.Join(target, strings.TrimPrefix(file, root))
+		_ = os.Remove(to) // the cache may share this file, so it must not be overwritten in place
+		// GitHub keeps no permissions.
+		if err := cmp.Or(t.machine.disk.CopyFile(file, tree.Disk{}, to), os.Chmod(to, 0o644)); err != nil {
 			return fmt.Errorf("store %s: %w", file, err)
 		}
 	}
@@ -79,24 +76,22 @@ func (t artifactStep) noFiles() error {
 	return nil
 }
 
-// claim creates the folder of the artifact. Since version 4 of the action, a second artifact with
+// claim frees the folder of the artifact. Since version 4 of the action, a second artifact with
 // the same name is an error, as on GitHub. Older versions merged them.
 func (t artifactStep) claim(target, name string) error {
-	_, version, _ := strings.Cut(t.step.Uses, "@")
-	merged := slices.Contains([]string{"v1", "v2", "v3"}, strings.SplitN(version, ".", 2)[0])
-	if isFolder(target) && !merged {
-		if t.with["overwrite"] != "true" {
-			return fmt.Errorf("the artifact %s already exists; use overwrite: true or another name", name)
-		}
-		if err := tree.RemoveAll(target); err != nil {
-			return fmt.Errorf("replace the artifact %s: %w", name, err)
-		}
+	if !(tree.Disk{}).IsFolder(target) || mergingVersion.MatchString(t.step.Uses) {
+		return nil
 	}
-	if err := os.MkdirAll(target, 0o755); err != nil {
-		return fmt.Errorf("create the artifact %s: %w", name, err)
+	if t.with["overwrite"] != "true" {
+		return fmt.Errorf("the artifact %s already exists; use overwrite: true or another name", name)
+	}
+	if err := tree.RemoveAll(target); err != nil {
+		return fmt.Errorf("replace the artifact %s: %w", name, err)
 	}
 	return nil
 }
+
+var mergingVersion = regexp.MustCompile(`@v[123](\.|$)`)
 
 // find returns the files of the input path, sorted, and the folder that the paths in the artifact
 // are relative to: the given folder, or the common parent of all given paths.
@@ -127,7 +122,7 @@ func (t artifactStep) find(hidden bool) (files []string, root string, err error)
 
 // baseOf returns the folder that contains all matches of a pattern.
 func (t artifactStep) baseOf(pattern string) string {
-	info, err := t.machine.disk.stat(pattern)
+	info, err := t.machine.disk.Stat(pattern)
 	switch {
 	case err == nil && info.IsDir():
 		return pattern
@@ -141,18 +136,14 @@ func (t artifactStep) baseOf(pattern string) string {
 // download copies artifacts of the run into the workspace.
 func (t artifactStep) download(context.Context) error {
 	target, name := t.machine.resolve(t.with["path"]), t.with["name"]
-	entries, err := os.ReadDir(t.in.ArtifactsDir)
-	if err != nil && !os.IsNotExist(err) {
-		return fmt.Errorf("find artifacts: %w", err)
+	names, err := artifacts.Names(t.in.ArtifactsDir)
+	if err != nil {
+		return err
 	}
-	var names []string
-	for _, e := range entries {
-		wanted := name == e.Name() || name == "" && doublestar.MatchUnvalidated(cmp.Or(t.with["pattern"], "*"), e.Name())
-		if e.IsDir() && wanted {
-			names = append(names, e.Name())
-		}
-	}
-	if name != "" && names == nil {
+	names = slices.DeleteFunc(names, func(one string) bool {
+		return one != name && (name != "" || !doublestar.MatchUnvalidated(cmp.Or(t.with["pattern"], "*"), one))
+	})
+	if name != "" && len(names) == 0 {
 		return fmt.Errorf("the run has no artifact with the name %s", name)
 	}
 	for _, one := range names {
@@ -160,7 +151,7 @@ func (t artifactStep) download(context.Context) error {
 		if name == "" && t.with["merge-multiple"] != "true" {
 			to = filepath.Join(target, one)
 		}
-		if err := (disk{}).copy(filepath.Join(t.in.ArtifactsDir, one), t.machine.disk, to); err != nil {
+		if err := (tree.Disk{}).Copy(filepath.Join(t.in.ArtifactsDir, one), t.machine.disk, to); err != nil {
 			return fmt.Errorf("fetch the artifact %s: %w", one, err)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -76,7 +75,7 @@ func (t cacheStep) restore(context.Context) error {
 		if _, err := os.Lstat(kept); err != nil {
 			continue
 		}
-		if err := (disk{}).copy(kept, t.machine.disk, t.machine.resolve(p)); err != nil {
+		if err := (tree.Disk{}).Copy(kept, t.machine.disk, t.machine.resolve(p)); err != nil {
 			return fmt.Errorf("restore %s from the cache: %w", p, err)
 		}
 	}
@@ -121,54 +120,36 @@ func readEntry(folder string) *entry {
 
 // save stores the paths under the key. Another leg may do the same concurrently: entries appear
 // atomically, and the first one wins.
-func (t cacheStep) save(context.Context) (err error) {
+func (t cacheStep) save(context.Context) error {
 	e := entry{Key: t.with["key"], Paths: lines(t.with["path"]), Saved: time.Now()}
-	target := t.folder(e.Key)
-	if readEntry(target) != nil {
+	if readEntry(t.folder(e.Key)) != nil {
 		t.out.print("The cache has the key %s already", e.Key)
 		return nil
 	}
-	defer func() {
-		if err != nil {
-			err = fmt.Errorf("save the cache: %w", err)
-		}
-	}()
-	if err := os.MkdirAll(t.in.CacheDir, 0o755); err != nil {
-		return err
-	}
-	part, err := os.MkdirTemp(t.in.CacheDir, ".part-")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = tree.RemoveAll(part) }()
 	found, err := t.machine.paths(e.Paths)
-	if err != nil {
-		return err
-	}
-	for i, from := range found {
-		place, err := filepath.Rel(t.machine.workspace(), from)
-		if err == nil {
-			err = t.machine.disk.copy(from, disk{}, filepath.Join(part, strconv.Itoa(i)))
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", from, err)
-		}
-		e.Found = append(e.Found, place)
-	}
-	if len(found) == 0 {
+	if err == nil && len(found) == 0 {
 		t.out.warn("nothing was cached: none of the paths exists")
 		return nil
 	}
-	content, err := json.Marshal(e)
-	if err != nil {
-		return err
+	if err == nil {
+		err = tree.Publish(t.folder(e.Key), t.in.CacheDir, func(part string) error { return t.write(part, e, found) })
 	}
-	if err := os.WriteFile(filepath.Join(part, entryFile), content, 0o644); err != nil {
-		return err
-	}
-	if err := os.Rename(part, target); err != nil && !errors.Is(err, os.ErrExist) && readEntry(target) == nil {
-		return err
+	if err != nil && readEntry(t.folder(e.Key)) == nil {
+		return fmt.Errorf("save the cache: %w", err)
 	}
 	t.out.print("Saved the cache under the key %s", e.Key)
 	return nil
+}
+
+// write writes an entry with copies of the files and folders that were found.
+func (t cacheStep) write(folder string, e entry, found []string) error {
+	for i, from := range found {
+		if err := t.machine.disk.Copy(from, tree.Disk{}, filepath.Join(folder, strconv.Itoa(i))); err != nil {
+			return fmt.Errorf("%s: %w", from, err)
+		}
+		place, _ := filepath.Rel(t.machine.workspace(), from) // both are absolute
+		e.Found = append(e.Found, place)
+	}
+	content, _ := json.Marshal(e) // it has only texts and the current time
+	return os.WriteFile(filepath.Join(folder, entryFile), content, 0o644)
 }

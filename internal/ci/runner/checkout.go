@@ -32,7 +32,7 @@ func (t checkoutStep) run(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("check out %s: %w", other, err)
 		}
-		return disk{}.copy(fetched, t.machine.disk, folder)
+		return tree.Disk{}.Copy(fetched, t.machine.disk, folder)
 	}
 	commit, err := t.own(ctx, folder)
 	if err != nil {
@@ -57,8 +57,8 @@ func (t checkoutStep) own(ctx context.Context, folder string) (commit string, er
 	if commit, err = t.into(ctx, private); err != nil {
 		return "", err
 	}
-	if err = t.machine.disk.removeAll(filepath.Join(folder, ".git")); err == nil {
-		err = disk{}.copy(private, t.machine.disk, folder)
+	if err = t.machine.disk.RemoveAll(filepath.Join(folder, ".git")); err == nil {
+		err = tree.Disk{}.Copy(private, t.machine.disk, folder)
 	}
 	if err != nil {
 		return "", fmt.Errorf("check out: %w", err)

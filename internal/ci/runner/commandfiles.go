@@ -19,9 +19,9 @@ const maxCommandFile = 16 << 20
 // withFiles creates empty command files, runs a command, and applies what it wrote.
 func (t *task) withFiles(o *output, run func() (int, error)) (int, error) {
 	disk := t.machine.disk
-	err := errors.Join(disk.removeAll(t.files), disk.mkdirAll(t.files))
+	err := disk.RemoveAll(t.files)
 	for _, name := range commandFiles {
-		err = cmp.Or(err, disk.write(filepath.Join(t.files, name), nil, 0o666))
+		err = cmp.Or(err, disk.Write(filepath.Join(t.files, name), strings.NewReader(""), 0o666))
 	}
 	if err != nil {
 		return 1, fmt.Errorf("create the step's files: %w", err)
@@ -29,7 +29,7 @@ func (t *task) withFiles(o *output, run func() (int, error)) (int, error) {
 	status, err := run()
 	o.flush()
 	for _, name := range commandFiles {
-		content, reading := disk.read(filepath.Join(t.files, name), maxCommandFile)
+		content, reading := disk.Read(filepath.Join(t.files, name), maxCommandFile)
 		if errors.Is(reading, fs.ErrNotExist) { // the command removed it
 			continue
 		}

@@ -56,7 +56,7 @@ func (l *leg) startContainer(ctx context.Context) error {
 		return err
 	}
 	m := l.machine
-	if m.disk.root, err = os.OpenRoot(m.folder); err != nil {
+	if m.disk.Root, err = os.OpenRoot(m.folder); err != nil {
 		return fmt.Errorf("open the folder of %s: %w", l.job.Key, err)
 	}
 	name := "pawskind-ci-" + m.name()

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,6 +10,7 @@ import (
 	"github.com/paws360/pawskind/internal/ci/expression"
 	"github.com/paws360/pawskind/internal/ci/schedule"
 	"github.com/paws360/pawskind/internal/ci/workflow"
+	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 // A job in a container reaches the service db at db:3306, whatever the service publishes.
@@ -50,4 +52,33 @@ func TestShellOf(t *testing.T) {
 	}
 	_, _, err := shellOf("fish", "s", false, "/usr/bin:/bin")
 	require.ErrorContains(t, err, `the shell "fish" is neither known nor a template`)
+}
+
+// LD_PRELOAD in GITHUB_ENV once ran a program of the container on the host.
+func TestInContainer_KeepsTheJobsVariablesFromTheClient(t *testing.T) {
+	m := &machine{
+		private: t.TempDir(), tracking: "pawskind_x", container: &container{&engine.Engine{Kind: "docker"}, "job"},
+	}
+	inside := command{args: []string{"sh"}, dir: "/work", env: map[string]string{
+		"LD_PRELOAD": "/work/evil.so", "DOCKER_HOST": "tcp://evil.test", "PATH": "/image/bin", "KEY": "one\ntwo",
+	}}
+	outside, done, err := m.inContainer(inside)
+	require.NoError(t, err)
+	require.NotContains(t, outside.env, "LD_PRELOAD")
+	require.Equal(t, os.Getenv("DOCKER_HOST"), outside.env["DOCKER_HOST"])
+	require.Equal(t, os.Getenv("PATH"), outside.env["PATH"])
+	require.Equal(t, "one\ntwo", outside.env["KEY"], "a file cannot hold it")
+	require.Equal(t, "pawskind_x", outside.env[trackingVariable])
+	require.Equal(
+		t, []string{"docker", "exec", "-w", "/work", "--env-file", outside.args[5], "-e", "KEY", "job", "sh"}, outside.args,
+	)
+	content, err := os.ReadFile(outside.args[5])
+	require.NoError(t, err)
+	require.Equal(t, "DOCKER_HOST=tcp://evil.test\nLD_PRELOAD=/work/evil.so\nPATH=/image/bin\n", string(content))
+	done()
+	require.NoFileExists(t, outside.args[5])
+
+	inside.env["LD_PRELOAD"] = "a\nb"
+	_, _, err = m.inContainer(inside)
+	require.ErrorContains(t, err, "LD_PRELOAD")
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -43,11 +42,8 @@ func (a *actions) fetch(ctx context.Context, name, ref string) (string, error) {
 	}
 	repository := parts[0] + "/" + parts[1]
 	folder := filepath.Join(a.folder, parts[0], parts[1]+"@"+strings.ReplaceAll(ref, "/", "_"))
-	action := folder
-	if len(parts) == 3 {
-		action = filepath.Join(folder, parts[2])
-	}
-	if isFolder(folder) {
+	action := filepath.Join(folder, strings.TrimPrefix(name, repository))
+	if (tree.Disk{}).IsFolder(folder) {
 		return action, nil
 	}
 	err := a.away
@@ -75,20 +71,14 @@ func unreachable(err error) bool {
 func clone(ctx context.Context, address, ref, folder string) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	if err := os.MkdirAll(filepath.Dir(folder), 0o755); err != nil {
-		return err
-	}
-	part, err := os.MkdirTemp(filepath.Dir(folder), ".part-")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = tree.RemoveAll(part) }()
-	for _, args := range [][]string{
-		{"init", "--quiet"}, {"fetch", "--quiet", "--depth", "1", address, ref}, {"checkout", "--quiet", "FETCH_HEAD"},
-	} {
-		if _, err := tree.Git(ctx, part, args...); err != nil {
-			return errors.Join(err, ctx.Err())
+	return tree.Publish(folder, filepath.Dir(folder), func(part string) error {
+		for _, args := range [][]string{
+			{"init", "--quiet"}, {"fetch", "--quiet", "--depth", "1", address, ref}, {"checkout", "--quiet", "FETCH_HEAD"},
+		} {
+			if _, err := tree.Git(ctx, part, args...); err != nil {
+				return errors.Join(err, ctx.Err())
+			}
 		}
-	}
-	return os.Rename(part, folder)
+		return nil
+	})
 }

@@ -38,7 +38,7 @@ func (m *machine) files(folder string, patterns []string, hidden bool) ([]string
 		case dotted || entry.IsDir() || !matches(file, patterns, "/**"):
 			return false, nil
 		}
-		info, err := m.disk.stat(file)
+		info, err := m.disk.Stat(file)
 		return err == nil && info.Mode().IsRegular(), nil // no broken link, and no link to a folder
 	})
 }
@@ -74,7 +74,7 @@ func (m *machine) paths(patterns []string) ([]string, error) {
 // find returns the files and folders below a folder that are chosen. A missing folder has none.
 func (m *machine) find(folder string, choose func(file string, entry fs.DirEntry) (bool, error)) ([]string, error) {
 	var found []string
-	err := m.disk.walk(folder, func(file string, entry fs.DirEntry, err error) error {
+	err := m.disk.Walk(folder, func(file string, entry fs.DirEntry, err error) error {
 		if err != nil && file == folder {
 			return fs.SkipAll
 		} else if err != nil {
@@ -118,7 +118,7 @@ func (m *machine) hashFiles(arguments []string) (string, error) {
 	}
 	all := sha256.New()
 	for _, name := range names {
-		file, err := m.disk.open(name)
+		file, err := m.disk.Open(name)
 		if err != nil {
 			return "", fmt.Errorf("hash %s: %w", name, err)
 		}

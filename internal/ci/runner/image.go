@@ -59,7 +59,7 @@ func (t imageStep) build(ctx context.Context, folder, dockerfile string) (string
 	t.journal.result.NoCache = "the base image of the action can change"
 	own := filepath.Join(t.machine.private, "action-"+t.machine.name())
 	defer func() { _ = tree.RemoveAll(own) }()
-	if err := t.diskOf(folder).copy(folder, disk{}, own); err != nil {
+	if err := t.machine.disk.Copy(folder, tree.Disk{}, own); err != nil {
 		return "", fmt.Errorf("copy the action: %w", err)
 	}
 	image, file := "pawskind-ci-action:"+t.machine.name(), filepath.Join(own, dockerfile)

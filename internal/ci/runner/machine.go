@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/paws360/pawskind/internal/ci/tree"
 )
 
 // machine is where the commands of a leg run: this host, or a container. The leg's folder has the
@@ -14,7 +16,7 @@ type machine struct {
 	// folder contains all files of the leg. private is a folder that no container can access.
 	folder, private string
 	// disk accesses the files in folder.
-	disk disk
+	disk tree.Disk
 	// tracking marks the leg's processes.
 	tracking string
 	// container is nil for a leg on the host. shared means that a command has run in it and may have
@@ -69,8 +71,8 @@ func (m *machine) close() {
 	if m.container != nil {
 		m.container.remove(m.folder)
 	}
-	if m.disk.root != nil {
-		_ = m.disk.root.Close()
+	if m.disk.Root != nil {
+		_ = m.disk.Root.Close()
 	}
 	killMarked(m.tracking)
 	m.readers.Wait()

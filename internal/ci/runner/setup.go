@@ -118,7 +118,7 @@ func (t setupStep) requested() (string, bool, error) {
 	if file == "" {
 		return "any", false, nil
 	}
-	content, err := t.machine.disk.read(t.machine.resolve(file), 1<<20)
+	content, err := t.machine.disk.Read(t.machine.resolve(file), 1<<20)
 	if err != nil {
 		return "", true, fmt.Errorf("the file with the version of %s: %w", t.name, err)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/expression"
 	"github.com/paws360/pawskind/internal/ci/schedule"
+	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/ci/workflow"
 )
 
@@ -221,7 +222,7 @@ func (t *task) script(ctx context.Context) error {
 		return err
 	}
 	dir := inFolder(t.machine.workspace(), folder)
-	if !isFolder(dir) {
+	if !(tree.Disk{}).IsFolder(dir) {
 		return fmt.Errorf("the working directory %s does not exist", dir)
 	}
 	env := t.environment()
@@ -234,7 +235,7 @@ func (t *task) script(ctx context.Context) error {
 			"\nif ((Test-Path -LiteralPath variable:\\LASTEXITCODE)) { exit $LASTEXITCODE }"
 	}
 	script := schedule.Redirect(run, t.services) // services whose port was taken have another address
-	if err := t.machine.disk.write(file, []byte(script), 0o755); err != nil {
+	if err := t.machine.disk.Write(file, strings.NewReader(script), 0o755); err != nil {
 		return fmt.Errorf("write the script: %w", err)
 	}
 	return t.call(ctx, command{args: args, env: env, dir: dir}, t.out)

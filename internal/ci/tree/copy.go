@@ -1,8 +1,8 @@
 package tree
 
 import (
+	"cmp"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -23,70 +23,78 @@ func copyFile(from, to string) error {
 		return err
 	case info.IsDir():
 		return errFolder
+	case info.Mode().Type()&^fs.ModeSymlink != 0:
+		return nil // git ignores sockets and pipes
 	}
-	if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
+	if err := os.Remove(to); err != nil && !errors.Is(err, fs.ErrNotExist) { // it can be a link, or shared
 		return err
 	}
-	if info.Mode()&fs.ModeSymlink != 0 {
-		target, err := os.Readlink(from)
+	if err := (Disk{}).copyOne(from, Disk{}, to, info.Mode().Type()); err != nil {
+		return err
+	}
+	at := unix.NsecToTimespec(info.ModTime().UnixNano())
+	return unix.UtimesNanoAt(unix.AT_FDCWD, to, []unix.Timespec{at, at}, unix.AT_SYMLINK_NOFOLLOW)
+}
+
+// Copy copies a folder with its symbolic links, and the modes and times of its files. It replaces existing files.
+func Copy(from, to string) error {
+	return Disk{}.walkPairs(from, to, func(from, to string, kind fs.FileMode) error {
+		if kind.IsDir() {
+			return os.MkdirAll(to, 0o755)
+		}
+		return copyFile(from, to)
+	})
+}
+
+// Copy copies a file, or a folder with its symbolic links and modes, to another disk. It overwrites existing files.
+func (d Disk) Copy(from string, out Disk, to string) error {
+	if err := out.check(to); err != nil {
+		return err
+	}
+	return d.walkPairs(from, to, func(from, to string, kind fs.FileMode) error { return d.copyOne(from, out, to, kind) })
+}
+
+// walkPairs calls visit for everything in the folder from, with the corresponding path in the folder to.
+func (d Disk) walkPairs(from, to string, visit func(from, to string, kind fs.FileMode) error) error {
+	return d.Walk(from, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		_ = os.Remove(to) // if it fails, Symlink returns an error
-		if err := os.Symlink(target, to); err != nil {
-			return err
-		}
-		return setLinkTime(to, info.ModTime())
-	}
-	if !info.Mode().IsRegular() {
-		return nil // git ignores sockets and pipes
-	}
-	if err := copyContent(from, to, info.Mode().Perm()); err != nil {
-		return err
-	}
-	return os.Chtimes(to, info.ModTime(), info.ModTime())
+		relative, _ := filepath.Rel(from, path) // path is below from
+		return visit(path, filepath.Join(to, relative), entry.Type())
+	})
 }
 
-func copyContent(from, to string, mode fs.FileMode) (err error) {
-	source, err := os.Open(from)
+// copyOne copies a file, a symbolic link, or a folder without its content. It ignores sockets and pipes, as git does.
+func (d Disk) copyOne(from string, out Disk, to string, kind fs.FileMode) error {
+	switch kind {
+	case 0:
+		return d.CopyFile(from, out, to)
+	case fs.ModeDir:
+		return out.mkdirAll(to)
+	case fs.ModeSymlink:
+		link, err := d.files().Readlink(d.name(from))
+		if err = cmp.Or(err, out.mkdirAll(filepath.Dir(to))); err != nil {
+			return err
+		}
+		_ = out.files().Remove(out.name(to)) // if it fails, Symlink returns an error
+		return out.files().Symlink(link, out.name(to))
+	}
+	return nil
+}
+
+// CopyFile copies a file with its mode to another disk. It follows symbolic links.
+func (d Disk) CopyFile(from string, out Disk, to string) error {
+	source, err := d.Open(from)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = source.Close() }()
-	_ = os.Remove(to)
-	target, err := os.OpenFile(to, os.O_CREATE|os.O_EXCL|os.O_WRONLY, mode|0o200)
+	info, err := source.Stat()
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, target.Close()) }()
-	_, err = io.Copy(target, source) // on Linux, the copy shares the blocks if the file system supports that
-	return err
-}
-
-// Copy copies a folder with its symbolic links, and the modes and times of its files.
-func Copy(from, to string) error {
-	return filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		relative, err := filepath.Rel(from, path)
-		if err != nil {
-			return err
-		}
-		if entry.IsDir() {
-			return os.MkdirAll(filepath.Join(to, relative), 0o755)
-		}
-		return copyFile(path, filepath.Join(to, relative))
-	})
-}
-
-// setLinkTime sets the modification time of a symbolic link itself.
-func setLinkTime(name string, at time.Time) error {
-	when, err := unix.TimeToTimespec(at)
-	if err != nil {
-		return err
-	}
-	return unix.UtimesNanoAt(unix.AT_FDCWD, name, []unix.Timespec{when, when}, unix.AT_SYMLINK_NOFOLLOW)
+	return out.Write(to, source, info.Mode().Perm()|0o600)
 }
 
 // setFolderTimes sets the time of each folder to that of the newest file below it. Otherwise tools

@@ -14,7 +14,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 )
 
 // Snapshot is a copy of the repository at the beginning of a run.
@@ -60,35 +59,25 @@ func Take(ctx context.Context, repo, folder string) (*Snapshot, error) {
 }
 
 func (s *Snapshot) tree() string { return filepath.Join(s.folder, "tree") }
-func (s *Snapshot) git() string  { return filepath.Join(s.folder, "git") }
+func (s *Snapshot) git() string  { return filepath.Join(s.folder, "clone", ".git") }
 
 // Path returns the path of a file of the repository. The name cannot lead out of it.
 func (s *Snapshot) Path(name string) string { return filepath.Join(s.tree(), filepath.Join("/", name)) }
 
 // clone creates the snapshot's git folder. It shares the objects of the repository.
 func (s *Snapshot) clone(ctx context.Context, repo string) error {
-	bare := filepath.Join(s.folder, "clone")
 	// The copies have the times and sizes of the originals. With these settings, git does not read
 	// every file to see that it is unchanged.
 	_, err := Git(
 		ctx, repo, "clone", "--quiet", "--shared", "--no-checkout", "--config", "core.checkStat=minimal",
-		"--config", "core.trustctime=false", "--", repo, bare,
+		"--config", "core.trustctime=false", "--", repo, filepath.Dir(s.git()),
 	)
 	if err != nil {
 		return err
 	}
-	if err := os.Rename(filepath.Join(bare, ".git"), s.git()); err != nil {
-		return err
-	}
-	if err := os.Remove(bare); err != nil {
-		return err
-	}
-	index, err := Git(ctx, repo, "rev-parse", "--git-path", "index")
+	index, err := Git(ctx, repo, "rev-parse", "--path-format=absolute", "--git-path", "index")
 	if err != nil {
 		return err
-	}
-	if !filepath.IsAbs(index) {
-		index = filepath.Join(repo, index)
 	}
 	if err := copyFile(index, filepath.Join(s.git(), "index")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("copy git's index: %w", err)
@@ -103,19 +92,16 @@ func (s *Snapshot) clone(ctx context.Context, repo string) error {
 // Checkout copies the wanted files into a folder with its own git folder. The other tracked files
 // are marked in git's index, so that they do not appear as deleted.
 func (s *Snapshot) Checkout(ctx context.Context, folder string, wanted func(name string) bool) error {
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		return err
-	}
 	if err := os.RemoveAll(filepath.Join(folder, ".git")); err != nil {
 		return err
 	}
 	if err := Copy(s.git(), filepath.Join(folder, ".git")); err != nil {
 		return fmt.Errorf("copy git's folder: %w", err)
 	}
-	var left []string
+	left := map[string]bool{}
 	for _, name := range s.files {
 		if !wanted(name) {
-			left = append(left, name)
+			left[name] = true
 			continue
 		}
 		if err := copyFile(filepath.Join(s.tree(), name), filepath.Join(folder, name)); err != nil {
@@ -159,75 +145,16 @@ func MakeShallow(ctx context.Context, folder, commit string, tags bool) error {
 }
 
 // markSkipped sets git's skip-worktree flag on the tracked ones of the files.
-func markSkipped(ctx context.Context, folder string, names []string) error {
+func markSkipped(ctx context.Context, folder string, names map[string]bool) error {
 	if len(names) == 0 {
 		return nil
 	}
-	known, err := Git(ctx, folder, "ls-files", "-z")
+	tracked, err := Git(ctx, folder, "ls-files", "-z")
 	if err != nil {
 		return err
 	}
-	tracked := strings.Split(known, "\x00")
-	slices.Sort(tracked)
-	names = slices.DeleteFunc(names, func(name string) bool {
-		_, found := slices.BinarySearch(tracked, name)
-		return !found
-	})
-	list := strings.NewReader(strings.Join(names, "\x00") + "\x00")
-	_, err = git(ctx, folder, list, "update-index", "-z", "--skip-worktree", "--stdin")
+	list := slices.DeleteFunc(strings.Split(tracked, "\x00"), func(name string) bool { return !names[name] })
+	in := strings.NewReader(strings.Join(list, "\x00"))
+	_, err = git(ctx, folder, in, "update-index", "-z", "--skip-worktree", "--stdin")
 	return err
-}
-
-// Size returns the number of bytes in the files of a folder.
-func Size(folder string) (bytes int64) {
-	_ = filepath.WalkDir(folder, func(_ string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return nil
-		}
-		if info, err := entry.Info(); err == nil {
-			bytes += info.Size()
-		}
-		return nil
-	})
-	return bytes
-}
-
-// Replace writes a file atomically: readers see either the old or the new content.
-func Replace(file string, content []byte, mode fs.FileMode) error {
-	temporary, err := os.CreateTemp(filepath.Dir(file), ".new-*")
-	if err != nil {
-		return err
-	}
-	defer func() { _ = os.Remove(temporary.Name()) }()
-	_, err = temporary.Write(content)
-	if err = errors.Join(err, temporary.Chmod(mode), temporary.Close()); err != nil {
-		return err
-	}
-	return os.Rename(temporary.Name(), file)
-}
-
-// Lock creates a file if there is none, and locks it until it is closed. how has the flags of flock(2).
-func Lock(name string, how int) (*os.File, error) {
-	file, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
-	if err != nil {
-		return nil, err
-	}
-	if err := syscall.Flock(int(file.Fd()), how); err != nil {
-		return nil, errors.Join(err, file.Close())
-	}
-	return file, nil
-}
-
-// RemoveAll deletes a folder even if it contains read-only folders, such as Go's module cache.
-func RemoveAll(folder string) error {
-	if err := os.RemoveAll(folder); err == nil {
-		return nil
-	}
-	_ = filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
-		if err == nil && entry.IsDir() {
-			_ = os.Chmod(path, 0o700) // if it fails, the second attempt returns an error
-		}
-		return nil
-	})
-	return os.RemoveAll(folder)
 }
