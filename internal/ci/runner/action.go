@@ -216,10 +216,7 @@ func (l *leg) connect() (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	env, token, err := server.Job(l.journal.artifact)
-	if err != nil {
-		return nil, err
-	}
+	env, token := server.Job(l.journal.artifact)
 	l.in.Mask(token)
 	return env, nil
 }

@@ -119,7 +119,8 @@ func (r *Runner) servers(in schedule.Inputs) (*toolkit.Server, error) {
 		return r.toolkit, nil
 	}
 	var err error
-	r.toolkit, err = toolkit.Start(in.ArtifactsDir, in.CacheDir, r.options.RunID)
+	folders := toolkit.Folders{Artifacts: in.ArtifactsDir, Cache: in.CacheDir, Uploads: r.workRoot.folder}
+	r.toolkit, err = toolkit.Start(folders, r.options.RunID)
 	return r.toolkit, err
 }
 

@@ -24,12 +24,11 @@ type client struct {
 func start(t *testing.T) (*Server, *client, string) {
 	t.Helper()
 	folder := filepath.Join(t.TempDir(), "artifacts")
-	s, err := Start(folder, t.TempDir(), "7")
+	s, err := Start(Folders{Artifacts: folder, Cache: t.TempDir(), Uploads: t.TempDir()}, "7")
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	c := &client{t: t}
-	c.env, _, err = s.Job(func(name string) { c.kept = append(c.kept, name) })
-	require.NoError(t, err)
+	c.env, _ = s.Job(func(name string) { c.kept = append(c.kept, name) })
 	return s, c, folder
 }
 
@@ -128,6 +127,27 @@ func TestArtifactsOfActionsAreThoseOfTheRun(t *testing.T) {
 	require.Equal(t, http.StatusNotFound, status)
 }
 
+func TestUpload_KeepsNoLinksAndNoPermissions(t *testing.T) {
+	_, c, folder := start(t)
+	var b bytes.Buffer
+	w := zip.NewWriter(&b)
+	for name, mode := range map[string]os.FileMode{"link": os.ModeSymlink | 0o777, "run": 0o755, "empty/": os.ModeDir} {
+		header := &zip.FileHeader{Name: name}
+		header.SetMode(mode)
+		_, err := w.CreateHeader(header)
+		require.NoError(t, err)
+	}
+	require.NoError(t, w.Close())
+	status, _ := c.upload("site", b.String())
+	require.Equal(t, http.StatusOK, status)
+	require.DirExists(t, filepath.Join(folder, "site", "empty"))
+	for _, name := range []string{"link", "run"} {
+		info, err := os.Lstat(filepath.Join(folder, "site", name))
+		require.NoError(t, err)
+		require.Zero(t, info.Mode()&^0o666, name)
+	}
+}
+
 func TestWithoutTheTokenThereIsNothing(t *testing.T) {
 	s, c, _ := start(t)
 	require.Contains(t, s.address, "http://127.0.0.1:")
@@ -164,11 +184,10 @@ func TestUpload_RefusesPathsOutsideTheArtifact(t *testing.T) {
 func TestCache_KeepsEntriesBetweenRuns(t *testing.T) {
 	folder := t.TempDir()
 	run := func(use func(c *client)) {
-		s, err := Start(filepath.Join(t.TempDir(), "artifacts"), folder, "1")
+		s, err := Start(Folders{Artifacts: t.TempDir(), Cache: folder, Uploads: t.TempDir()}, "1")
 		require.NoError(t, err)
 		c := &client{t: t}
-		c.env, _, err = s.Job(func(string) {})
-		require.NoError(t, err)
+		c.env, _ = s.Job(func(string) {})
 		use(c)
 		require.NoError(t, s.Close())
 	}
