@@ -4,12 +4,10 @@
 package mask
 
 import (
-	"bytes"
 	"encoding/base64"
 	"encoding/json"
 	"strings"
 	"sync"
-	"sync/atomic"
 )
 
 const (
@@ -25,23 +23,20 @@ const (
 // Set is the set of masked values. It is safe for concurrent use. Added values also apply to
 // existing writers.
 type Set struct {
-	mu       sync.Mutex
-	values   map[string]bool
-	patterns map[string]bool
-	compiled atomic.Pointer[matcher]
+	mu      sync.RWMutex
+	matcher matcher
 }
 
 // New returns a set of the given values without those that are too short.
 func New(values ...string) *Set {
-	s := &Set{values: map[string]bool{}, patterns: map[string]bool{}}
-	s.compiled.Store(&matcher{})
+	s := &Set{}
 	for _, v := range values {
 		s.Add(v)
 	}
 	return s
 }
 
-// Add adds a value. It returns false if the value is too short.
+// Add adds a value, and each of its lines. It returns false if the value is too short.
 func (s *Set) Add(value string) bool {
 	value = strings.TrimRight(value, "\r\n")
 	if len(value) < MinLength {
@@ -49,80 +44,46 @@ func (s *Set) Add(value string) bool {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.values[value] {
-		return true
+	s.addForms(value)
+	for line := range strings.FieldsFuncSeq(value, isLineEnd) {
+		if trimmed := strings.TrimSpace(line); line != value && len(trimmed) >= MinLength {
+			s.addForms(trimmed)
+		}
 	}
-	s.values[value] = true
-	for _, form := range forms(value) {
-		s.patterns[form] = true
-	}
-	s.compiled.Store(compile(s.patterns))
 	return true
 }
 
 // Text masks a complete text.
 func (s *Set) Text(text string) string {
-	var out bytes.Buffer
-	c := redactor{matcher: s.compiled.Load()}
-	c.write(&out, []byte(text), true)
-	return out.String()
+	w := Writer{set: s, pending: []byte(text)}
+	return string(w.take(true))
 }
 
 // Contains reports whether the text contains a masked value.
 func (s *Set) Contains(text string) bool { return s.Text(text) != text }
 
-// forms returns all encodings of a value and of each of its lines.
-func forms(value string) []string {
-	parts := []string{value}
-	if strings.ContainsAny(value, "\r\n") {
-		for line := range strings.FieldsFuncSeq(value, func(r rune) bool { return r == '\r' || r == '\n' }) {
-			if line = strings.TrimSpace(line); len(line) >= MinLength {
-				parts = append(parts, line)
-			}
-		}
+// addForms adds the encodings of a value to the matcher.
+func (s *Set) addForms(value string) {
+	if !strings.ContainsFunc(value, isLineEnd) {
+		s.matcher.add(value)
 	}
-	var all []string
-	for _, p := range parts {
-		if !strings.ContainsAny(p, "\r\n") {
-			all = append(all, p)
-		}
-		all = append(all, quoted(p)...)
-		all = append(all, base64Forms(p)...)
-	}
-	return all
-}
-
-// quoted returns the value as the content of a JSON string, in the variants of common encoders. It
-// leaves out variants that equal the value.
-func quoted(value string) []string {
-	var forms []string
+	// JSON encoders differ in whether they escape the characters of HTML.
 	for _, escape := range []bool{true, false} {
-		var b bytes.Buffer
-		e := json.NewEncoder(&b)
+		var quoted strings.Builder
+		e := json.NewEncoder(&quoted)
 		e.SetEscapeHTML(escape)
-		if e.Encode(value) != nil {
-			continue
-		}
-		text := strings.TrimSuffix(b.String(), "\n")
-		if inner := text[1 : len(text)-1]; inner != value {
-			forms = append(forms, inner)
-		}
+		_ = e.Encode(value) // every string has an encoding
+		s.matcher.add(strings.TrimSuffix(quoted.String()[1:], "\"\n"))
 	}
-	return forms
-}
-
-// base64Forms returns the base64 characters that depend only on the value, with 0, 1 or 2 bytes
-// before it in its group of three.
-func base64Forms(value string) []string {
-	var forms []string
+	// These base64 characters depend only on the value, with 0, 1 or 2 bytes before it in its group of three.
 	for _, encoding := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 		for before := range 3 {
 			text := encoding.EncodeToString(append(make([]byte, before), value...))
-			from, to := (before*8+5)/6, (before+len(value))*8/6
-			if to-from >= MinLength {
-				forms = append(forms, text[from:to])
+			if from, to := (before*8+5)/6, (before+len(value))*8/6; to-from >= MinLength {
+				s.matcher.add(text[from:to])
 			}
 		}
 	}
-	return forms
 }
+
+func isLineEnd(r rune) bool { return r == '\r' || r == '\n' }

@@ -2,25 +2,22 @@ package mask
 
 import (
 	"bytes"
-	"maps"
 	"slices"
 )
 
 // matcher finds patterns in a text. It has them by the bytes with which they can begin there.
 type matcher [256][]string
 
-func compile(patterns map[string]bool) *matcher {
-	m := &matcher{}
-	for _, p := range slices.Sorted(maps.Keys(patterns)) {
-		m['%'] = append(m['%'], p) // every percent-encoded pattern
-		if p[0] != '%' {
-			m[p[0]] = append(m[p[0]], p)
-		}
-		if p[0] == ' ' {
-			m['+'] = append(m['+'], p)
+func (m *matcher) add(pattern string) {
+	first := []byte{'%', pattern[0]} // every pattern can be percent-encoded
+	if pattern[0] == ' ' {
+		first = append(first, '+')
+	}
+	for _, b := range first {
+		if !slices.Contains(m[b], pattern) {
+			m[b] = append(m[b], pattern)
 		}
 	}
-	return m
 }
 
 // longest returns the end of the longest pattern that matches at the beginning of the text, or 0.

@@ -1,56 +1,21 @@
 package mask
 
 import (
-	"bytes"
 	"io"
 	"sync"
 )
 
-// redactor copies a text byte by byte and replaces what patterns match. It replaces overlapping
-// matches together.
-type redactor struct {
-	*matcher
+// Writer masks a stream. It holds back what could be the beginning of a value until the next Write
+// or Flush.
+type Writer struct {
+	mu      sync.Mutex
+	set     *Set
+	out     io.Writer
+	pending []byte
 	// left is how many of the next bytes to replace. starred means that *** was already written for
 	// them on this line.
 	left    int
 	starred bool
-}
-
-// write processes as much of the text as is decided, all of it if last is set. It returns the
-// number of processed bytes.
-func (c *redactor) write(out *bytes.Buffer, text []byte, last bool) int {
-	for i := range text {
-		end, undecided := c.longest(text[i:])
-		if undecided && !last {
-			return i
-		}
-		c.left = max(c.left, end)
-		c.put(out, text[i])
-	}
-	return len(text)
-}
-
-func (c *redactor) put(out *bytes.Buffer, b byte) {
-	lineEnd := b == '\n' || b == '\r'
-	switch {
-	case c.left == 0 || lineEnd:
-		c.starred = false
-		out.WriteByte(b)
-	case !c.starred:
-		c.starred = true
-		out.WriteString(stars)
-	}
-	c.left = max(c.left-1, 0)
-}
-
-// Writer masks a stream. It holds back what could be the beginning of a value until the next Write
-// or Flush.
-type Writer struct {
-	mu       sync.Mutex
-	set      *Set
-	out      io.Writer
-	pending  []byte
-	redactor redactor
 }
 
 // Writer returns a writer that masks the text on its way to out.
@@ -58,30 +23,45 @@ func (s *Set) Writer(out io.Writer) *Writer { return &Writer{set: s, out: out} }
 
 // Write passes on the text as soon as it is certain to contain no masked value.
 func (w *Writer) Write(text []byte) (int, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.pending = append(w.pending, text...)
-	if err := w.push(false); err != nil {
+	if err := w.push(text, false); err != nil {
 		return 0, err
 	}
 	return len(text), nil
 }
 
 // Flush writes the text that was held back.
-func (w *Writer) Flush() error {
+func (w *Writer) Flush() error { return w.push(nil, true) }
+
+func (w *Writer) push(text []byte, last bool) (err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.push(true)
+	w.pending = append(w.pending, text...)
+	if masked := w.take(last); len(masked) > 0 {
+		_, err = w.out.Write(masked)
+	}
+	return err
 }
 
-func (w *Writer) push(last bool) error {
-	var out bytes.Buffer
-	w.redactor.matcher = w.set.compiled.Load()
-	n := w.redactor.write(&out, w.pending, last)
-	w.pending = append(w.pending[:0], w.pending[n:]...)
-	if out.Len() == 0 {
-		return nil
+// take removes as much of the pending text as is decided, all of it if last is set, and returns it masked. It replaces
+// overlapping matches together.
+func (w *Writer) take(last bool) (masked []byte) {
+	w.set.mu.RLock()
+	defer w.set.mu.RUnlock()
+	for ; len(w.pending) > 0; w.pending = w.pending[1:] {
+		end, undecided := w.set.matcher.longest(w.pending)
+		if undecided && !last {
+			break
+		}
+		w.left = max(w.left, end)
+		switch b := w.pending[0]; {
+		case w.left == 0 || isLineEnd(rune(b)):
+			w.starred = false
+			masked = append(masked, b)
+		case !w.starred:
+			w.starred = true
+			masked = append(masked, stars...)
+		}
+		w.left = max(w.left-1, 0)
 	}
-	_, err := w.out.Write(out.Bytes())
-	return err
+	return masked
 }
