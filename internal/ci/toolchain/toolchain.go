@@ -5,6 +5,7 @@ package toolchain
 import (
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -24,44 +25,43 @@ func (i Installed) Bin() string { return filepath.Join(i.Home, "bin") }
 // Names returns the names of the supported tools.
 func Names() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// kind says where versions of a tool are installed. places are globs, with ~ for the user's home.
+// kind says where versions of a tool are installed.
 type kind struct {
-	program   string
-	places    []string
+	program string
+	// variables matches the names of variables that point to installations.
 	variables *regexp.Regexp
-	version   func(home string) string
+	// places are globs, with ~ for the user's home.
+	places []string
+	// version finds the version in the file of an installation. Without a file it finds it in the path, where version
+	// managers put it.
+	file    string
+	version *regexp.Regexp
 }
+
+var versionInPath = regexp.MustCompile(`.*/v?([0-9]+\.[0-9][0-9A-Za-z.]*)(?:/|$)`)
 
 var kinds = map[string]kind{
 	"go": {
-		"go",
-		[]string{"/usr/local/go", "/usr/lib/go-*", "~/sdk/go*", "~/go/pkg/mod/golang.org/toolchain@*"},
-		regexp.MustCompile(`^GOROOT$`),
-		versionIn("VERSION", `^go([0-9][0-9A-Za-z.]*)`),
+		program: "go", variables: regexp.MustCompile(`^GOROOT$`),
+		file: "VERSION", version: regexp.MustCompile(`^go([0-9][0-9A-Za-z.]*)`),
+		places: []string{"/usr/local/go", "/usr/lib/go-*", "~/sdk/go*", "~/go/pkg/mod/golang.org/toolchain@*"},
 	},
-	"java": {"javac", []string{
-		"/usr/lib/jvm/*", "/usr/java/*", "/opt/java/*", "~/.sdkman/candidates/java/*", "~/.jdks/*",
-		"~/.asdf/installs/java/*", "~/.local/share/mise/installs/java/*",
-		"/Library/Java/JavaVirtualMachines/*/Contents/Home", "~/Library/Java/JavaVirtualMachines/*/Contents/Home",
-	}, regexp.MustCompile(`^JAVA_HOME(_.*)?$`), versionIn("release", `(?m)^JAVA_VERSION="([^"]+)"`)},
-	"node": {
-		"node",
-		[]string{
-			"~/.nvm/versions/node/*",
-			"~/.local/share/fnm/node-versions/*/installation",
-			"~/.volta/tools/image/node/*",
-			"~/.asdf/installs/nodejs/*",
-			"~/.local/share/mise/installs/node/*",
+	"java": {
+		program: "javac", variables: regexp.MustCompile(`^JAVA_HOME(_.*)?$`),
+		file: "release", version: regexp.MustCompile(`(?m)^JAVA_VERSION="([^"]+)"`), // every JDK has it since version 9
+		places: []string{
+			"/usr/lib/jvm/*", "/usr/java/*", "/opt/java/*", "~/.sdkman/candidates/java/*", "~/.jdks/*",
+			"~/.asdf/installs/java/*", "~/.local/share/mise/installs/java/*",
+			"/Library/Java/JavaVirtualMachines/*/Contents/Home", "~/Library/Java/JavaVirtualMachines/*/Contents/Home",
 		},
-		nil,
-		folderVersion,
 	},
-	"python": {
-		"python3",
-		[]string{"~/.pyenv/versions/*", "~/.asdf/installs/python/*", "~/.local/share/mise/installs/python/*"},
-		nil,
-		folderVersion,
-	},
+	"node": {program: "node", version: versionInPath, places: []string{
+		"~/.nvm/versions/node/*", "~/.local/share/fnm/node-versions/*/installation", "~/.volta/tools/image/node/*",
+		"~/.asdf/installs/nodejs/*", "~/.local/share/mise/installs/node/*",
+	}},
+	"python": {program: "python3", version: versionInPath, places: []string{
+		"~/.pyenv/versions/*", "~/.asdf/installs/python/*", "~/.local/share/mise/installs/python/*",
+	}},
 }
 
 // Find returns the installed versions of a tool. environ is the caller's environment, as os.Environ
@@ -75,11 +75,13 @@ func Find(tool string, environ []string) []Installed {
 		if err != nil || slices.ContainsFunc(all, func(i Installed) bool { return i.Home == home }) {
 			continue
 		}
-		if info, err := os.Stat(filepath.Join(home, "bin", k.program)); err != nil || info.IsDir() || info.Mode()&0o111 == 0 {
-			continue
+		text := []byte(place)
+		if k.file != "" {
+			text, _ = os.ReadFile(filepath.Join(home, k.file)) // without the file there is no version
 		}
-		if version := k.version(place); version != "" {
-			all = append(all, Installed{version, home})
+		_, err = exec.LookPath(filepath.Join(home, "bin", k.program))
+		if found := k.version.FindSubmatch(text); err == nil && found != nil {
+			all = append(all, Installed{string(found[1]), home})
 		}
 	}
 	return all
@@ -98,53 +100,19 @@ func (k kind) candidates(environ []string) []string {
 		}
 	}
 	for _, place := range k.places {
-		below, own := strings.CutPrefix(place, "~")
-		if own {
-			place = home + below
+		if home != "" || place[0] != '~' {
+			found, _ := filepath.Glob(strings.Replace(place, "~", home, 1)) // the patterns are valid
+			list = append(list, found...)
 		}
-		if own && home == "" {
-			continue
-		}
-		found, _ := filepath.Glob(place) // the patterns are valid
-		list = append(list, found...)
 	}
 	if k.program == "javac" && home != "" {
-		list = append(list, toolchainsXML(filepath.Join(home, ".m2", "toolchains.xml"))...)
-	}
-	return list
-}
-
-var jdkHome = regexp.MustCompile(`<jdkHome>\s*([^<]+?)\s*</jdkHome>`)
-
-// toolchainsXML returns the JDKs that are listed in Maven's toolchains.xml.
-func toolchainsXML(file string) []string {
-	content, _ := os.ReadFile(file) // the file is optional
-	var list []string
-	for _, found := range jdkHome.FindAllStringSubmatch(string(content), -1) {
-		list = append(list, found[1])
-	}
-	return list
-}
-
-// versionIn returns a function that finds the version in a file of an installation. Every JDK has a release file since
-// version 9.
-func versionIn(file, pattern string) func(home string) string {
-	version := regexp.MustCompile(pattern)
-	return func(home string) string {
-		content, _ := os.ReadFile(filepath.Join(home, file)) // without the file there is no version
-		if found := version.FindSubmatch(content); found != nil {
-			return string(found[1])
+		content, _ := os.ReadFile(filepath.Join(home, ".m2", "toolchains.xml")) // the file is optional
+		for _, found := range jdkHome.FindAllSubmatch(content, -1) {
+			list = append(list, string(found[1]))
 		}
-		return ""
 	}
+	return list
 }
 
-var versionInPath = regexp.MustCompile(`(?:^|/)v?([0-9]+\.[0-9][0-9A-Za-z.]*)(?:/|$)`)
-
-// folderVersion returns the version in the folder's path, where version managers put it.
-func folderVersion(home string) string {
-	if all := versionInPath.FindAllStringSubmatch(filepath.ToSlash(home), -1); len(all) > 0 {
-		return all[len(all)-1][1]
-	}
-	return ""
-}
+// jdkHome matches the JDKs in Maven's toolchains.xml.
+var jdkHome = regexp.MustCompile(`<jdkHome>\s*([^<]+?)\s*</jdkHome>`)
