@@ -53,7 +53,8 @@ func (t *task) use(ctx context.Context) error {
 	}
 	uses := strings.TrimSpace(t.step.Uses)
 	if image, is := strings.CutPrefix(uses, "docker://"); is {
-		return imageStep{t}.run(ctx, image, t.with["entrypoint"], strings.Fields(t.with["args"]), inputsEnv(t.with))
+		maps.Copy(t.vars, inputsEnv(t.with))
+		return imageStep{t}.run(ctx, image, t.with["entrypoint"], strings.Fields(t.with["args"]))
 	}
 	if local, is := strings.CutPrefix(uses, "./"); is {
 		folder := filepath.Join(t.machine.workspace(), filepath.FromSlash(local))
@@ -80,7 +81,7 @@ func (t *task) use(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if t.machine.container != nil {
+	if t.machine.contained() {
 		return t.bring(ctx, folder)
 	}
 	return t.action(ctx, folder)
@@ -227,35 +228,25 @@ func (t *task) node(ctx context.Context, action *manifest, folder string, inputs
 	if err != nil {
 		return err
 	}
-	start := func(ctx context.Context, file string, o *output) error {
-		env := t.environment()
-		maps.Copy(env, inputs)
-		maps.Copy(env, servers)
-		for name, value := range o.state {
+	start := func(ctx context.Context, file string) error {
+		env := merged(t.environment(), inputs, servers)
+		for name, value := range t.out.state {
 			env["STATE_"+name] = value
 		}
-		args := []string{"node", filepath.Join(folder, file)}
-		err := t.call(ctx, command{args: args, env: env, dir: t.machine.workspace()}, o)
+		err := t.call(ctx, command{args: []string{"node", filepath.Join(folder, file)}, env: env, dir: t.machine.workspace()})
 		if errors.Is(err, errMissing) {
 			return fmt.Errorf("the action %s needs Node.js: %w", t.step.Uses, err)
 		}
 		return err
 	}
 	if action.Runs.Pre != "" {
-		if err := start(ctx, action.Runs.Pre, t.out); err != nil {
+		if err := start(ctx, action.Runs.Pre); err != nil {
 			return err
 		}
 	}
 	if action.Runs.Post != "" {
-		t.after(cmp.Or(action.Runs.PostIf, "always()"), func(ctx context.Context, o *output) error {
-			o.state = t.out.state
-			return start(ctx, action.Runs.Post, o)
-		})
+		run := func(ctx context.Context) error { return start(ctx, action.Runs.Post) }
+		t.posts = append(t.posts, post{t, cmp.Or(action.Runs.PostIf, "always()"), run})
 	}
-	return start(ctx, action.Runs.Main, t.out)
-}
-
-// after adds a post step for the action.
-func (t *task) after(condition string, do func(ctx context.Context, o *output) error) {
-	t.posts = append(t.posts, post{"Post " + t.out.step, condition, do})
+	return start(ctx, action.Runs.Main)
 }

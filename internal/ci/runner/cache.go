@@ -42,10 +42,7 @@ type cacheStep struct {
 func (t cacheStep) both(ctx context.Context) error {
 	err := t.restore(ctx)
 	if err == nil && t.out.outputs["cache-hit"] != "true" && t.with["lookup-only"] != "true" {
-		t.after("success()", func(ctx context.Context, o *output) error {
-			t.out = o
-			return t.save(ctx)
-		})
+		t.posts = append(t.posts, post{t.task, "success()", t.save})
 	}
 	return err
 }

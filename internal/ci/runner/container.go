@@ -3,7 +3,6 @@ package runner
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -14,16 +13,10 @@ import (
 	"github.com/kballard/go-shellquote"
 
 	"github.com/paws360/pawskind/internal/ci/expression"
+	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
-
-// container runs the commands of a leg. It uses the host's network, so services have the same
-// addresses as for a leg on the host.
-type container struct {
-	engine *engine.Engine
-	name   string
-}
 
 // engineFor returns the container engine. If image is not empty, it pulls the image when it is
 // missing.
@@ -42,7 +35,8 @@ func (l *leg) engineFor(ctx context.Context, image string) (*engine.Engine, erro
 	return e, nil
 }
 
-// startContainer starts the leg's container if the leg needs one.
+// startContainer starts the leg's container if the leg needs one. It uses the host's network, so services have the
+// same addresses as for a leg on the host.
 func (l *leg) startContainer(ctx context.Context) error {
 	image := l.job.Container
 	if image == "" && l.runner.options.Runner == "container" {
@@ -59,12 +53,12 @@ func (l *leg) startContainer(ctx context.Context) error {
 	if m.disk.Root, err = os.OpenRoot(m.folder); err != nil {
 		return fmt.Errorf("open the folder of %s: %w", l.job.Key, err)
 	}
-	name := "pawskind-ci-" + m.name()
+	name := m.containerName()
 	args, err := l.containerArguments(name, image)
 	if err != nil {
 		return err
 	}
-	m.container = &container{e, name}
+	m.engine = e
 	out, err := e.Output(ctx, args...)
 	if err != nil {
 		return fmt.Errorf("start the container of %s from %s: %w", l.job.Key, image, err)
@@ -81,8 +75,8 @@ func (l *leg) startContainer(ctx context.Context) error {
 // containerArguments returns the engine's arguments that start the leg's container. It reaches services by their names.
 func (l *leg) containerArguments(name, image string) ([]string, error) {
 	args := append(l.machine.runArguments(name), "-d")
-	for _, service := range slices.Sorted(maps.Keys(l.services)) {
-		address := l.services[service].Host
+	for _, service := range slices.Sorted(maps.Keys(l.variables.services)) {
+		address := l.variables.services[service].Host
 		if address == "" {
 			return nil, fmt.Errorf("the port of the service %s cannot be opened for jobs in containers: "+
 				"stop the server that has it on all addresses", service)
@@ -102,14 +96,12 @@ func (m *machine) runArguments(name string) []string {
 
 // containerOptions returns the options from the job's `container` key, and sets its variables.
 func (l *leg) containerOptions() ([]string, error) {
-	value, err := l.env.With(map[string]any{"env": expression.Object(l.variables.set)}).Node(l.work.Container)
+	value, err := l.withEnv().Node(l.work.Container)
 	spec, is := value.(map[string]any)
 	if err != nil || !is {
 		return nil, err
 	}
-	env := expression.Map(spec["env"])
-	maps.Copy(env, l.variables.set) // the job's variables have priority
-	l.variables.set = env
+	l.variables.set = merged(expression.Map(spec["env"]), l.variables.set)
 	var args []string
 	for _, volume := range expression.List(spec["volumes"]) {
 		args = append(args, "-v", volume)
@@ -122,16 +114,34 @@ func (l *leg) containerOptions() ([]string, error) {
 	return append(args, options...), nil
 }
 
-// inContainer returns the engine's command that runs the given one in the leg's container. The
-// caller must call done after it has ended.
-func (m *machine) inContainer(inside command) (outside command, done func(), err error) {
-	env := m.clientEnv()
-	options, done, err := m.passEnv(inside.env, env)
-	if err != nil {
-		return command{}, done, err
+// throughEngine runs a command in a container. start is the engine's command up to the options for the variables, and
+// the command's arguments begin with the container or the image.
+//
+// The values of the variables stay off the command line, which every process can read. They are in a file, or in the
+// client's environment if the format of the file does not support them.
+func (m *machine) throughEngine(ctx context.Context, start []string, c command) error {
+	client := m.clientEnv()
+	var content []byte
+	var options []string
+	for _, name := range slices.Sorted(maps.Keys(c.env)) {
+		switch value := c.env[name]; {
+		case !strings.ContainsAny(value, "\r\n") && len(name)+len(value) < maxEnvFileLine:
+			content = fmt.Appendf(content, "%s=%s\n", name, value)
+		case engine.AffectsClient(name):
+			return fmt.Errorf("the variable %s is too long, or has several lines, for a job in a container", name)
+		default:
+			client[name] = value
+			options = append(options, "-e", name)
+		}
 	}
-	args := append([]string{m.container.engine.Kind, "exec", "-w", inside.dir}, options...)
-	return command{args: append(append(args, m.container.name), inside.args...), env: env, out: inside.out}, done, nil
+	file, err := tree.TempFile(m.private, "env-", content)
+	if err != nil {
+		return fmt.Errorf("write the variables for the container: %w", err)
+	}
+	defer func() { _ = os.Remove(file) }()
+	m.shared = m.contained()
+	args := slices.Concat(start, []string{"--env-file", file}, options, c.args)
+	return m.onHost(ctx, command{args: args, env: client, out: c.out})
 }
 
 // clientEnv returns the environment of the engine's command, which runs on the host: the user's,
@@ -150,54 +160,23 @@ func (m *machine) clientEnv() map[string]string {
 // maxEnvFileLine is the longest line in bytes that Docker reads from an env file.
 const maxEnvFileLine = 60 << 10
 
-// passEnv returns the engine's options that pass the job's variables to a container. It keeps the
-// values off the command line, which every process can read. It writes them to a file, which the
-// returned function deletes. Values that the file format does not support are added to the client's
-// environment.
-func (m *machine) passEnv(env, client map[string]string) (options []string, remove func(), err error) {
-	file, err := os.CreateTemp(m.private, "env-") // mode 0600
-	if err != nil {
-		return nil, func() {}, fmt.Errorf("write the variables for the container: %w", err)
-	}
-	remove = func() { _ = os.Remove(file.Name()) }
-	options = []string{"--env-file", file.Name()}
-	var text strings.Builder
-	for _, name := range slices.Sorted(maps.Keys(env)) {
-		value := env[name]
-		switch {
-		case !strings.ContainsAny(value, "\r\n") && len(name)+len(value) < maxEnvFileLine:
-			text.WriteString(name + "=" + value + "\n")
-		case engine.AffectsClient(name):
-			const message = "the variable %s is too long, or has several lines, for a job in a container"
-			err = errors.Join(err, fmt.Errorf(message, name))
-		default:
-			client[name] = value
-			options = append(options, "-e", name)
-		}
-	}
-	_, writing := file.WriteString(text.String())
-	if err = errors.Join(err, writing, file.Close()); err != nil {
-		remove()
-		return nil, func() {}, err
-	}
-	return options, remove, nil
-}
+const cleanupTimeout = 30 * time.Second
 
-// remove deletes the container. Files that root in a Docker container wrote into the leg's folder
+// removeContainer deletes the leg's container. Files that root in a Docker container wrote into the leg's folder
 // are given to this user first, who could not delete them otherwise.
-func (c *container) remove(folder string) {
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
-	defer cancel()
-	if os.Getuid() != 0 && c.engine.Kind == "docker" {
+func (m *machine) removeContainer() {
+	if os.Getuid() != 0 && m.engine.Kind == "docker" {
+		ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
+		defer cancel()
 		owner := fmt.Sprintf("%d:%d", os.Getuid(), os.Getgid())
-		_ = c.engine.Run(ctx, "exec", "--user", "0", c.name, "chown", "-R", owner, folder)
+		_ = m.engine.Run(ctx, "exec", "--user", "0", m.containerName(), "chown", "-R", owner, m.folder)
 	}
-	removeContainer(c.engine, c.name)
+	removeContainer(m.engine, m.containerName())
 }
 
 // removeContainer stops and deletes a container. A missing one is not an error.
 func removeContainer(e *engine.Engine, name string) {
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), cleanupTimeout)
 	defer cancel()
 	_ = e.Remove(ctx, name)
 }

@@ -1,10 +1,10 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -21,32 +21,22 @@ type imageStep struct {
 // action runs an action that is an image or a Dockerfile.
 func (t imageStep) action(ctx context.Context, action *manifest, folder string, inputs map[string]any) error {
 	env := &expression.Env{Contexts: map[string]any{"inputs": inputs}} // GitHub allows no others
-	var arguments []string
-	for _, one := range action.Runs.Args {
-		value, err := env.Text(one)
-		if err != nil {
-			return err
-		}
-		arguments = append(arguments, value)
+	own, err := env.Texts(&action.Runs.Env)
+	servers, unserved := t.servers()
+	err = cmp.Or(err, unserved)
+	args := action.Runs.Args
+	for i := 0; i < len(args) && err == nil; i++ {
+		args[i], err = env.Text(args[i])
 	}
-	vars, err := t.servers()
+	image, pulled := strings.CutPrefix(action.Runs.Image, "docker://")
+	if err == nil && !pulled {
+		image, err = t.build(ctx, folder, action.Runs.Image)
+	}
 	if err != nil {
 		return err
 	}
-	extra, err := env.Texts(&action.Runs.Env)
-	if err != nil {
-		return err
-	}
-	vars = maps.Clone(vars)
-	maps.Copy(vars, extra)
-	maps.Copy(vars, inputsEnv(inputs))
-	image, is := strings.CutPrefix(action.Runs.Image, "docker://")
-	if !is {
-		if image, err = t.build(ctx, folder, action.Runs.Image); err != nil {
-			return err
-		}
-	}
-	return t.run(ctx, image, action.Runs.Entrypoint, arguments, vars)
+	t.vars = merged(t.vars, servers, own, inputsEnv(inputs))
+	return t.run(ctx, image, action.Runs.Entrypoint, args)
 }
 
 // build builds the Dockerfile of an action. The engine's command reads the files on the host,
@@ -67,39 +57,30 @@ func (t imageStep) build(ctx context.Context, folder, dockerfile string) (string
 		args: []string{engine.Kind, "build", "-t", image, "-f", file, filepath.Dir(file)},
 		env:  t.machine.clientEnv(), dir: own, out: t.out,
 	}
-	if status, err := t.machine.onHost(ctx, build); err != nil || status != 0 {
-		return "", fmt.Errorf("build the image of the action: exit status %d: %w", status, errors.Join(err, errFailed))
+	if t.machine.onHost(ctx, build) != nil {
+		return "", errFailed
 	}
 	return image, nil
 }
 
-// run runs an image once with the leg's folder mounted. The variables are added to those of the
-// step.
-func (t imageStep) run(ctx context.Context, image, entrypoint string, args []string, vars map[string]string) error {
+// run runs an image once with the leg's folder mounted.
+func (t imageStep) run(ctx context.Context, image, entrypoint string, args []string) error {
 	engine, err := t.engineFor(ctx, image)
 	if err != nil {
 		return err
 	}
-	maps.Copy(t.vars, vars)
-	env, client := t.environment(), t.machine.clientEnv()
-	delete(env, "PATH") // the image has its own
-	delete(env, "HOME")
-	status, err := t.withFiles(t.out, func() (int, error) {
-		options, done, err := t.machine.passEnv(env, client)
-		if err != nil {
-			return 1, err
-		}
-		defer done()
-		if entrypoint != "" {
-			options = append(options, "--entrypoint", entrypoint)
-		}
-		name := "pawskind-ci-" + t.machine.name() + "-" + strconv.Itoa(t.machine.numbers)
-		defer removeContainer(engine, name)
-		run := append(append([]string{engine.Kind}, t.machine.runArguments(name)...), options...)
-		return t.machine.onHost(ctx, command{args: append(append(run, image), args...), env: client, out: t.out})
-	})
-	if err == nil && status != 0 {
-		err = fmt.Errorf("the container ended with %d", status)
+	name := t.machine.containerName() + "-" + strconv.Itoa(t.machine.numbers)
+	defer removeContainer(engine, name)
+	start := append([]string{engine.Kind}, t.machine.runArguments(name)...)
+	if entrypoint != "" {
+		start = append(start, "--entrypoint", entrypoint)
+	}
+	c := command{args: append([]string{image}, args...), env: t.environment(), out: t.out}
+	delete(c.env, "PATH") // the image has its own
+	delete(c.env, "HOME")
+	err = t.withFiles(func() error { return t.machine.throughEngine(ctx, start, c) })
+	if status, is := errors.AsType[exitStatus](err); is {
+		return fmt.Errorf("the container ended with %d", int(status))
 	}
 	return err
 }

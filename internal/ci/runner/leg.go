@@ -33,7 +33,6 @@ type leg struct {
 	servers func() (map[string]string, error)
 	// env has the job's contexts. Steps have additional ones.
 	env       *expression.Env
-	services  map[string]schedule.ServiceAddress
 	variables *variables
 	machine   *machine
 	journal   *journal
@@ -43,9 +42,9 @@ type leg struct {
 
 // post is an action's post step, which runs after the job's steps.
 type post struct {
-	name      string
+	task      *task
 	condition string
-	do        func(ctx context.Context, o *output) error
+	run       action
 }
 
 // cancelTimeout is GitHub's limit for the steps that run after a cancellation.
@@ -156,7 +155,8 @@ func (l *leg) prepare(ctx context.Context, plan *ci.Plan) (err error) {
 
 // setVariables sets the job's variables. Later ones have priority: those of the machine, the workflow and the job.
 func (l *leg) setVariables() error {
-	l.variables = &variables{base: baseEnv(l.machine.home()), set: map[string]string{}}
+	l.variables = &variables{base: InheritedEnv(), set: map[string]string{}}
+	l.variables.base["HOME"] = l.machine.home()
 	for _, node := range l.work.Env {
 		values, err := l.env.Texts(node)
 		if err != nil {
@@ -170,8 +170,7 @@ func (l *leg) setVariables() error {
 
 // startServices starts the job's services and sets the variables for their clients.
 func (l *leg) startServices() error {
-	env := l.env.With(map[string]any{"env": expression.Object(l.variables.set)})
-	list, err := workflow.Services(l.work.Services, env)
+	list, err := workflow.Services(l.work.Services, l.withEnv())
 	if err != nil || len(list) == 0 {
 		return err
 	}
@@ -182,14 +181,17 @@ func (l *leg) startServices() error {
 			}
 		}
 	}
-	if l.services, err = l.in.StartServices(list); err != nil {
-		return err
+	v := l.variables
+	v.services, err = l.in.StartServices(list)
+	for _, name := range slices.Sorted(maps.Keys(v.services)) {
+		maps.Copy(v.base, v.services[name].Env)
 	}
-	for _, name := range slices.Sorted(maps.Keys(l.services)) {
-		maps.Copy(l.variables.base, l.services[name].Env)
-	}
-	l.variables.services = l.services
-	return nil
+	return err
+}
+
+// withEnv returns the job's contexts with its variables, which services and the container can read.
+func (l *leg) withEnv() *expression.Env {
+	return l.env.With(map[string]any{"env": expression.Object(l.variables.set)})
 }
 
 // outputs evaluates the job's outputs after its steps.
@@ -222,17 +224,18 @@ func (l *leg) post(ctx context.Context, p post) {
 	if err == nil && !wanted {
 		return
 	}
-	started := l.journal.stepStarted(p.name)
-	o := l.output(p.name)
+	name, conclusion := "Post "+p.task.out.step, ci.Success
+	started := l.journal.stepStarted(name)
+	o := l.output(name)
+	o.state = p.task.out.state
+	p.task.out = o
 	if err == nil {
-		err = p.do(ctx, o)
+		err = p.run(ctx)
 	}
-	conclusion := ci.Success
-	if err != nil || o.failed {
+	if o.failedWith(err) {
 		conclusion = ci.Failure
-		o.fail(err)
 		l.fail()
 	}
 	o.close()
-	l.journal.stepEnded(ci.StepResult{Name: p.name, Outcome: conclusion, Conclusion: conclusion, Started: started})
+	l.journal.stepEnded(ci.StepResult{Name: name, Outcome: conclusion, Conclusion: conclusion, Started: started})
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/paws360/pawskind/internal/ci/tree"
+	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 // machine is where the commands of a leg run: this host, or a container. The leg's folder has the
@@ -19,10 +20,10 @@ type machine struct {
 	disk tree.Disk
 	// tracking marks the leg's processes.
 	tracking string
-	// container is nil for a leg on the host. shared means that a command has run in it and may have
-	// changed the folder.
-	container *container
-	shared    bool
+	// engine runs the leg's container, and is nil for a leg on the host. shared means that a container of such a leg
+	// has run a command, which may have changed the folder.
+	engine *engine.Engine
+	shared bool
 	// readers copy the output of commands until the last process has ended.
 	readers sync.WaitGroup
 	// numbers is the number of the last file that next named.
@@ -43,6 +44,9 @@ func (m *machine) next(name string) string {
 // name returns a name for containers and images of the leg.
 func (m *machine) name() string { return strings.ToLower(m.tracking[len(m.tracking)-12:]) }
 
+func (m *machine) containerName() string { return "pawskind-ci-" + m.name() }
+func (m *machine) contained() bool       { return m.engine != nil }
+
 // resolve returns the absolute path for a path in an action's input.
 func (m *machine) resolve(path string) string {
 	if path == "~" || strings.HasPrefix(path, "~/") {
@@ -51,25 +55,19 @@ func (m *machine) resolve(path string) string {
 	return inFolder(m.workspace(), path)
 }
 
-// exec runs a command in the container, or on the host if there is none, and returns its exit
-// status.
-func (m *machine) exec(ctx context.Context, c command) (int, error) {
-	if m.container == nil {
+// exec runs a command in the container, or on the host if there is none.
+func (m *machine) exec(ctx context.Context, c command) error {
+	if !m.contained() {
 		return m.onHost(ctx, c)
 	}
-	outside, done, err := m.inContainer(c)
-	if err != nil {
-		return 1, err
-	}
-	defer done()
-	m.shared = true
-	return m.onHost(ctx, outside)
+	c.args = append([]string{m.containerName()}, c.args...)
+	return m.throughEngine(ctx, []string{m.engine.Kind, "exec", "-w", c.dir}, c)
 }
 
 // close stops the leg's processes and its container.
 func (m *machine) close() {
-	if m.container != nil {
-		m.container.remove(m.folder)
+	if m.contained() {
+		m.removeContainer()
 	}
 	if m.disk.Root != nil {
 		_ = m.disk.Root.Close()

@@ -40,19 +40,14 @@ const maxLineLength = 1 << 20
 func (o *output) Write(p []byte) (int, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.partial = append(o.partial, p...)
-	for {
-		end := bytes.IndexByte(o.partial, '\n')
-		if end < 0 && len(o.partial) > maxLineLength {
-			end = len(o.partial) - 1
+	for part := range bytes.Lines(p) {
+		o.partial = append(o.partial, part...)
+		if part[len(part)-1] == '\n' || len(o.partial) > maxLineLength {
+			o.line(strings.TrimRight(string(o.partial), "\r\n"))
+			o.partial = o.partial[:0]
 		}
-		if end < 0 {
-			return len(p), nil
-		}
-		line := strings.TrimRight(string(o.partial[:end+1]), "\r\n")
-		o.partial = o.partial[end+1:]
-		o.line(line)
 	}
+	return len(p), nil
 }
 
 // flush processes the last line if it has no line end.
@@ -60,9 +55,8 @@ func (o *output) flush() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if len(o.partial) > 0 {
-		line := string(o.partial)
+		o.line(string(o.partial))
 		o.partial = nil
-		o.line(line)
 	}
 }
 
@@ -86,12 +80,13 @@ func (o *output) print(format string, args ...any) {
 // warn writes a warning to the log and adds it as an annotation.
 func (o *output) warn(format string, args ...any) { o.report("warning", fmt.Sprintf(format, args...)) }
 
-// fail reports why the step failed, in the format of GitHub's runner.
-func (o *output) fail(err error) {
+// failedWith reports whether a step with this error has failed, and writes the error in the format of GitHub's runner.
+func (o *output) failedWith(err error) bool {
 	if err != nil && !errors.Is(err, errFailed) {
 		o.flush()
 		o.report("error", err.Error())
 	}
+	return err != nil || o.failed
 }
 
 func (o *output) report(level, text string) {

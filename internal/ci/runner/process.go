@@ -33,17 +33,32 @@ const (
 // errMissing means that the program was not found.
 var errMissing = errors.New("not installed")
 
-// onHost runs a command on the host and returns its exit status. Its processes form a group, which
-// is stopped when the context ends. Processes that leave the group are killed when the leg ends.
-func (m *machine) onHost(ctx context.Context, c command) (int, error) {
+// exitStatus is the error of a command that ended with another status than 0.
+type exitStatus int
+
+// Error has GitHub's wording.
+func (s exitStatus) Error() string {
+	return fmt.Sprintf("Process completed with exit code %d.", int(s))
+}
+
+// onHost runs a command on the host. Its processes form a group, which is stopped when the context
+// ends. Processes that leave the group are killed when the leg ends.
+func (m *machine) onHost(ctx context.Context, c command) error {
 	program, err := lookPath(c.args[0], c.env["PATH"])
 	if err != nil {
-		return 127, err
+		return err
 	}
 	reader, writer, err := os.Pipe()
 	if err != nil {
-		return 1, fmt.Errorf("create a pipe for %s: %w", c.args[0], err)
+		return fmt.Errorf("create a pipe for %s: %w", c.args[0], err)
 	}
+	// The pipe is read until the last process closes it: a closed pipe would kill servers that run in the background.
+	read := make(chan struct{})
+	m.readers.Go(func() {
+		defer close(read)
+		_, _ = io.Copy(c.out, reader)
+		_ = reader.Close()
+	})
 	process := exec.Command(program, c.args[1:]...)
 	process.Dir, process.Stdout, process.Stderr = c.dir, writer, writer
 	for _, name := range slices.Sorted(maps.Keys(c.env)) {
@@ -53,58 +68,47 @@ func (m *machine) onHost(ctx context.Context, c command) (int, error) {
 	err = process.Start()
 	_ = writer.Close()
 	if err != nil {
-		_ = reader.Close()
-		return 126, fmt.Errorf("start %s: %w", c.args[0], err)
+		return fmt.Errorf("start %s: %w", c.args[0], err)
 	}
-	read := m.read(reader, c.out)
-	ended := make(chan error, 1)
-	go func() { ended <- process.Wait() }()
-	select {
-	case err = <-ended:
-	case <-ctx.Done():
-		err = stop(process.Process.Pid, ended)
-	}
+	err = wait(ctx, process)
 	select { // a process in the background may hold the output open
 	case <-read:
 	case <-time.After(drain):
 	}
 	if ctx.Err() != nil {
-		return 1, context.Cause(ctx)
+		return context.Cause(ctx)
 	}
-	var exit *exec.ExitError
-	if !errors.As(err, &exit) {
-		return 0, err
+	exit, is := errors.AsType[*exec.ExitError](err)
+	if !is {
+		return err
 	}
-	if status, ok := exit.Sys().(syscall.WaitStatus); ok && status.Signaled() {
-		return 128 + int(status.Signal()), nil
+	if status := exit.Sys().(syscall.WaitStatus); status.Signaled() {
+		return exitStatus(128 + status.Signal())
 	}
-	return exit.ExitCode(), nil
+	return exitStatus(exit.ExitCode())
 }
 
-// read copies the output of a command until the last process closes the pipe. A closed pipe would
-// kill servers that run in the background.
-func (m *machine) read(from *os.File, to io.Writer) <-chan struct{} {
-	done := make(chan struct{})
-	m.readers.Go(func() {
-		defer close(done)
-		_, _ = io.Copy(to, from) // ends when all writers have ended
-		_ = from.Close()
-	})
-	return done
-}
-
-// stop ends a process group as GitHub's runner does: SIGINT, then SIGTERM, then SIGKILL.
-func stop(group int, ended <-chan error) error {
+// wait waits for a process. If the context ends first, it ends the process group as GitHub's runner does: with SIGINT,
+// then SIGTERM, then SIGKILL.
+func wait(ctx context.Context, process *exec.Cmd) error {
+	ended := make(chan error, 1)
+	go func() { ended <- process.Wait() }()
+	select {
+	case err := <-ended:
+		return err
+	case <-ctx.Done():
+	}
+	group := -process.Process.Pid
 	for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM} {
-		_ = syscall.Kill(-group, signal) // it may have ended
+		_ = syscall.Kill(group, signal) // it may have ended
 		select {
 		case err := <-ended:
-			_ = syscall.Kill(-group, syscall.SIGKILL)
+			_ = syscall.Kill(group, syscall.SIGKILL)
 			return err
 		case <-time.After(grace):
 		}
 	}
-	_ = syscall.Kill(-group, syscall.SIGKILL)
+	_ = syscall.Kill(group, syscall.SIGKILL)
 	return <-ended
 }
 

@@ -53,7 +53,7 @@ func (t setupStep) run(ctx context.Context) error {
 		return err
 	}
 	home, installed, advice := "", "", "in the container: take an image that has it"
-	if t.machine.container == nil { // a container has only its own tools
+	if !t.machine.contained() { // a container has only its own tools
 		advice = "on this machine: install it"
 		if !fits(have) {
 			all := toolchain.Find(name, os.Environ())
@@ -68,7 +68,7 @@ func (t setupStep) run(ctx context.Context) error {
 		return fmt.Errorf("%s asks for %s %s, and there is none %s", action, name, requested, advice)
 	}
 	if !fits(have) {
-		if t.machine.container != nil {
+		if t.machine.contained() {
 			t.out.warn("the workflow asks for %s %s, and the container has %s", name, requested, have)
 		} else {
 			const message = "the workflow asks for %s %s, and this machine has none%s: %s is used"
@@ -86,12 +86,12 @@ func (t setupStep) present(ctx context.Context) (string, error) {
 	env := t.environment()
 	env["GOTOOLCHAIN"] = "local"
 	var out bytes.Buffer
-	status, err := t.machine.exec(ctx, command{args: tools[t.name].ask, env: env, dir: t.machine.workspace(), out: &out})
+	err := t.machine.exec(ctx, command{args: tools[t.name].ask, env: env, dir: t.machine.workspace(), out: &out})
 	if ctx.Err() != nil {
 		return "", context.Cause(ctx)
 	}
 	found := tools[t.name].version.FindSubmatch(out.Bytes())
-	if err != nil || status != 0 || found == nil {
+	if err != nil || found == nil {
 		return "", nil //nolint:nilerr // a tool without a version counts as missing
 	}
 	return string(found[1]), nil
@@ -134,7 +134,7 @@ func (t setupStep) extras(version, home string) error {
 			v.set["GOROOT"] = home
 		}
 	case "java":
-		if home == "" && t.machine.container == nil {
+		if home == "" && !t.machine.contained() {
 			home = homeOf("java", path)
 		}
 		t.out.outputs["distribution"], t.out.outputs["path"] = t.with["distribution"], home
@@ -146,7 +146,7 @@ func (t setupStep) extras(version, home string) error {
 		if home != "" {
 			v.set["pythonLocation"] = home
 		}
-		if _, err := lookPath("python", path); err != nil && t.machine.container == nil {
+		if _, err := lookPath("python", path); err != nil && !t.machine.contained() {
 			return t.linkPython(path)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"path/filepath"
 	"strings"
 	"time"
@@ -34,9 +35,8 @@ type scope struct {
 // contexts returns the contexts for the expressions of a scope's steps.
 func (l *leg) contexts(s *scope) *expression.Env {
 	status := l.journal.result.Conclusion
-	variables := maps.Clone(l.variables.set)
-	maps.Copy(variables, s.vars)
-	job := map[string]any{"status": string(status), "services": servicesContext(l.services)}
+	variables := merged(l.variables.set, s.vars)
+	job := map[string]any{"status": string(status), "services": servicesContext(l.variables.services)}
 	github := maps.Clone(s.github)
 	env := l.env.With(map[string]any{
 		"steps": maps.Clone(s.steps), "inputs": s.inputs, "env": expression.Object(variables), "job": job, "github": github,
@@ -88,15 +88,14 @@ var errFailed = errors.New("the step failed")
 
 // step runs a step if its condition is met. It emits events only for steps of the job itself.
 func (l *leg) step(ctx context.Context, s *scope, step workflow.Step) {
-	t := &task{leg: l, scope: s, step: step, env: l.contexts(s), vars: map[string]string{}}
+	t := &task{leg: l, scope: s, step: step, env: l.contexts(s)}
 	name, err := t.env.Text(step.Title())
 	if err != nil {
 		name = step.Title()
 	}
 	started := time.Now()
 	own, invalid := t.env.Texts(&step.Env)
-	maps.Copy(t.vars, s.vars)
-	maps.Copy(t.vars, own)
+	t.vars = merged(s.vars, own)
 	maps.Copy(t.env.Contexts["env"].(map[string]any), expression.Object(own))
 	wanted, err := t.env.Condition(step.If)
 	err = cmp.Or(invalid, err) // GitHub evaluates env first, so that a step with a wrong one fails
@@ -111,13 +110,10 @@ func (l *leg) step(ctx context.Context, s *scope, step workflow.Step) {
 	t.out = l.output(cmp.Or(s.within, name))
 	t.enter()
 	if err == nil {
-		running, stop := t.untilCancelled(ctx)
-		err = t.perform(running)
-		stop()
+		err = t.perform(ctx)
 	}
 	result := ci.StepResult{Name: name, Outcome: ci.Success, Conclusion: ci.Success, Started: started}
-	if err != nil || t.out.failed {
-		t.out.fail(err)
+	if t.out.failedWith(err) {
 		result.Outcome, result.Conclusion = t.failed()
 	}
 	t.out.close()
@@ -173,9 +169,7 @@ func (t *task) ended(result ci.StepResult, outputs map[string]string) {
 // failed returns the result of a failed step, and fails its scope unless the step may fail.
 func (t *task) failed() (outcome, conclusion ci.Conclusion) {
 	tolerated, err := t.env.Text(t.step.ContinueOnError)
-	if err != nil {
-		t.out.fail(err)
-	}
+	t.out.failedWith(err)
 	switch {
 	case t.running.Err() != nil && t.journal.result.Conclusion == ci.Success:
 		t.fail()
@@ -192,20 +186,19 @@ func (t *task) failed() (outcome, conclusion ci.Conclusion) {
 
 // perform runs the step's script or action with its timeout.
 func (t *task) perform(ctx context.Context) error {
-	if t.step.TimeoutMinutes != "" {
-		text, err := t.env.Text(t.step.TimeoutMinutes)
-		if err != nil {
-			return err
-		}
-		minutes := expression.Number(text)
-		if minutes != minutes {
-			return fmt.Errorf("timeout-minutes is %q, not a number", text)
-		}
-		if span := time.Duration(minutes * float64(time.Minute)); span > 0 { // 0 means no limit
-			within, cancel := context.WithTimeoutCause(ctx, span, fmt.Errorf("the step took longer than %s", span))
-			defer cancel()
-			ctx = within
-		}
+	text, err := t.env.Text(t.step.TimeoutMinutes)
+	if err != nil {
+		return err
+	}
+	minutes := expression.Number(text)
+	if math.IsNaN(minutes) {
+		return fmt.Errorf("timeout-minutes is %q, not a number", text)
+	}
+	ctx, stop := t.untilCancelled(ctx)
+	defer stop()
+	if span := time.Duration(minutes * float64(time.Minute)); span > 0 { // 0 and no value mean no limit
+		ctx, stop = context.WithTimeoutCause(ctx, span, fmt.Errorf("the step took longer than %s", span))
+		defer stop()
 	}
 	if t.step.Run != "" {
 		return t.script(ctx)
@@ -226,38 +219,34 @@ func (t *task) script(ctx context.Context) error {
 		return fmt.Errorf("the working directory %s does not exist", dir)
 	}
 	env := t.environment()
-	args, file, err := shellOf(shell, t.machine.next("script"), t.machine.container != nil, env["PATH"])
+	args, file, err := shellOf(shell, t.machine.next("script"), t.machine.contained(), env["PATH"])
 	if err != nil {
 		return err
 	}
-	if shell == "pwsh" || shell == "powershell" { // as GitHub does, so that the script ends at the first error
+	if shell == "pwsh" { // as GitHub does, so that the script ends at the first error
 		run = "$ErrorActionPreference = 'stop'\n" + run +
 			"\nif ((Test-Path -LiteralPath variable:\\LASTEXITCODE)) { exit $LASTEXITCODE }"
 	}
-	script := schedule.Redirect(run, t.services) // services whose port was taken have another address
+	script := schedule.Redirect(run, t.variables.services) // services whose port was taken have another address
 	if err := t.machine.disk.Write(file, strings.NewReader(script), 0o755); err != nil {
 		return fmt.Errorf("write the script: %w", err)
 	}
-	return t.call(ctx, command{args: args, env: env, dir: dir}, t.out)
+	return t.call(ctx, command{args: args, env: env, dir: dir})
 }
 
 // call runs a command and applies the content of GITHUB_ENV and the other files afterwards.
-func (t *task) call(ctx context.Context, c command, o *output) error {
-	c.out = o
-	status, err := t.withFiles(o, func() (int, error) { return t.machine.exec(ctx, c) })
-	if err == nil && status != 0 {
-		//lint:ignore ST1005 GitHub's wording
-		err = fmt.Errorf("Process completed with exit code %d.", status) //nolint:revive,staticcheck // GitHub's wording
-	}
-	return err
+func (t *task) call(ctx context.Context, c command) error {
+	c.out = t.out
+	return t.withFiles(func() error { return t.machine.exec(ctx, c) })
 }
 
 // shells has the command lines of GitHub's shells.
-var shells = map[string]string{
-	"bash":   "bash --noprofile --norc -e -o pipefail {0}",
-	"pwsh":   "pwsh -command . '{0}'",
-	"python": "python {0}",
-	"sh":     "sh -e {0}",
+var shells = map[string][]string{
+	"":       {"bash", "-e", "{0}"}, // GitHub's default shell on a machine is bash without pipefail
+	"bash":   {"bash", "--noprofile", "--norc", "-e", "-o", "pipefail", "{0}"},
+	"pwsh":   {"pwsh", "-command", ". '{0}'"},
+	"python": {"python", "{0}"},
+	"sh":     {"sh", "-e", "{0}"},
 }
 
 // shellOf returns the command line of a shell and the file name of the script, according to
@@ -271,21 +260,18 @@ func shellOf(shell, file string, contained bool, path string) (args []string, sc
 	switch {
 	case shell == "" && (contained || missing("bash")):
 		template = shells["sh"]
-	case shell == "": // GitHub's default shell on a machine is bash without pipefail
-		template = "bash -e {0}"
 	case shell == "python" && missing("python"):
-		template = "python3 {0}"
+		template = []string{"python3", "{0}"}
 	case !known && !strings.Contains(shell, "{0}"):
 		return nil, "", fmt.Errorf("the shell %q is neither known nor a template with {0}", shell)
 	case !known:
-		template = shell
+		for word := range strings.FieldsSeq(shell) {
+			template = append(template, strings.Trim(word, `'"`))
+		}
 	}
 	file += cmp.Or(map[string]string{"python": ".py", "pwsh": ".ps1"}[shell], ".sh")
-	if shell == "pwsh" {
-		return []string{"pwsh", "-command", ". '" + file + "'"}, file, nil
-	}
-	for _, word := range strings.Fields(template) {
-		args = append(args, strings.ReplaceAll(strings.Trim(word, `'"`), "{0}", file))
+	for _, word := range template {
+		args = append(args, strings.ReplaceAll(word, "{0}", file))
 	}
 	return args, file, nil
 }

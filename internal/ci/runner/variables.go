@@ -23,14 +23,20 @@ type variables struct {
 // of returns the complete environment of a step: with its own variables, and with those of GitHub, which a workflow
 // cannot change.
 func (v *variables) of(own, fixed map[string]string) map[string]string {
-	env := maps.Clone(v.base)
-	maps.Copy(env, v.set)
-	maps.Copy(env, own)
-	maps.Copy(env, fixed)
+	env := merged(v.base, v.set, own, fixed)
 	if len(v.search) > 0 {
 		env["PATH"] = strings.Join(v.search, ":") + ":" + env["PATH"]
 	}
 	return schedule.RedirectEnv(env, v.services)
+}
+
+// merged returns the variables of all lists. Later ones have priority.
+func merged(lists ...map[string]string) map[string]string {
+	all := map[string]string{}
+	for _, list := range lists {
+		maps.Copy(all, list)
+	}
+	return all
 }
 
 // addPath puts a folder at the beginning of the PATH.
@@ -86,14 +92,7 @@ var caches = map[string]string{
 // InheritedEnv returns the variables that every leg on this host gets from the caller's
 // environment. They are inputs of its result.
 func InheritedEnv() map[string]string {
-	env := baseEnv("")
-	delete(env, "HOME") // each leg has its own home
-	return env
-}
-
-// baseEnv returns the initial environment of a leg on this host.
-func baseEnv(home string) map[string]string {
-	env := map[string]string{"CI": "true", "HOME": home, "LANG": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
+	env := map[string]string{"CI": "true", "LANG": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
 	for _, name := range inherited {
 		if value := os.Getenv(name); value != "" {
 			env[name] = value
