@@ -1,10 +1,10 @@
 package services
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"net"
@@ -16,7 +16,7 @@ import (
 	"github.com/kballard/go-shellquote"
 
 	"github.com/paws360/pawskind/internal/ci/artifacts"
-	"github.com/paws360/pawskind/internal/ci/schedule"
+	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -25,72 +25,70 @@ import (
 const label = "io.paws360.pawskind.ci"
 
 // container runs the service in a container and waits until it is healthy.
-func (p *Provider) container(ctx context.Context, s service) (address schedule.ServiceAddress, err error) {
+func (p *Provider) container(ctx context.Context, s *service) error {
 	e, err := p.Engine(ctx)
 	if err == nil {
 		if err = e.Provide(ctx, s.Image); err != nil && ctx.Err() == nil {
 			const message = "the service %s needs the image %s, which cannot be pulled"
-			return address, problem.New(problem.JobImageMissing, message, s.Name, s.Image).Because(err)
+			return problem.New(problem.JobImageMissing, message, s.Name, s.Image).Because(err)
 		}
 	}
 	if err == nil {
-		s.exposed, err = exposedPorts(ctx, e, s.Image)
+		err = s.runContainer(ctx, e)
 	}
 	if err == nil {
-		address, err = s.runContainer(ctx, e)
-	}
-	switch {
-	case err == nil:
-		return address, nil
-	case ctx.Err() != nil:
-		return address, ctx.Err()
+		return nil
 	}
 	const message = "the service %s cannot run as a container of %s"
-	return address, problem.New(problem.ServiceUnavailable, message, s.Name, s.Image).Because(err)
+	return cmp.Or[error](ctx.Err(), problem.New(problem.ServiceUnavailable, message, s.Name, s.Image).Because(err))
 }
 
-func (s service) runContainer(ctx context.Context, e *engine.Engine) (schedule.ServiceAddress, error) {
-	address := schedule.ServiceAddress{Host: ownAddress(), Ports: map[string]int{}}
-	name := strings.ToLower("pawskind-ci-" + artifacts.Name(s.Name) + "-" + rand.Text()[:8])
+func (s *service) runContainer(ctx context.Context, e *engine.Engine) error {
+	exposed, err := exposedPorts(ctx, e, s.Image)
+	if err != nil {
+		return err
+	}
 	variables, err := envFile(s.Env)
 	if err != nil {
-		return address, err
+		return err
 	}
 	defer func() { _ = os.Remove(variables) }()
-	args, err := s.runArguments(name, variables, address.Host)
-	if err != nil {
-		return address, err
+	name := strings.ToLower("pawskind-ci-" + artifacts.Name(s.Name) + "-" + rand.Text()[:8])
+	run := func(exposed []string) error {
+		args, err := s.runArguments(name, variables, exposed)
+		if err != nil {
+			return err
+		}
+		return e.Run(ctx, args...)
 	}
 	s.undo.addWithContext(func(ctx context.Context) { _ = e.Remove(ctx, name) }) // it may not exist
-	err = e.Run(ctx, args...)
-	if err != nil && ctx.Err() == nil && address.Host != loopback {
+	err = run(exposed)
+	if err != nil && ctx.Err() == nil && s.address.Host != loopback {
 		// Only jobs in containers need the image's own ports. They say that the address is missing.
 		_ = e.Remove(ctx, name)
-		s.exposed, address.Host = nil, ""
-		if args, err = s.runArguments(name, variables, ""); err == nil {
-			err = e.Run(ctx, args...)
-		}
+		s.address.Host = ""
+		err = run(nil)
 	}
 	if err != nil {
-		return address, err
+		return err
 	}
 	if err := waitHealthy(ctx, e, name); err != nil {
-		return address, err
+		return err
 	}
 	for _, m := range s.ports {
 		out, err := e.Output(ctx, "port", name, m.key()+"/tcp")
 		if err != nil {
-			return address, err
+			return err
 		}
-		if address.Ports[m.key()], err = publishedPort(string(out)); err != nil {
-			return address, err
+		if s.address.Ports[m.key()], err = publishedPort(string(out)); err != nil {
+			return err
 		}
 	}
-	return address, nil
+	return nil
 }
 
-// runArguments returns the engine's arguments that start the container.
-func (s service) runArguments(name, variables, own string) ([]string, error) {
+// runArguments returns the engine's arguments that start the container. exposed are the image's own ports.
+func (s *service) runArguments(name, variables string, exposed []string) ([]string, error) {
 	args := []string{"run", "--detach", "--name", name, "--label", label + "=" + s.job, "--env-file", variables}
 	for _, m := range s.ports {
 		host := ""
@@ -99,8 +97,8 @@ func (s service) runArguments(name, variables, own string) ([]string, error) {
 		}
 		args = append(args, "--publish", loopback+":"+host+":"+m.key())
 	}
-	for _, port := range s.exposed {
-		if own != loopback {
+	for _, port := range exposed {
+		if own := s.address.Host; own != loopback {
 			args = append(args, "--publish", own+":"+port+":"+port)
 		}
 	}
@@ -144,22 +142,14 @@ func exposedPorts(ctx context.Context, e *engine.Engine, image string) ([]string
 // envFile writes the variables to a file that only this user can read. On the command line, every
 // user could read them.
 func envFile(env map[string]string) (string, error) {
-	file, err := os.CreateTemp("", "pawskind-ci-env-*") // mode 0600
-	if err != nil {
-		return "", err
-	}
+	var content []byte
 	for _, name := range slices.Sorted(maps.Keys(env)) {
 		if strings.ContainsAny(env[name], "\r\n") {
-			err = errors.Join(err, fmt.Errorf("its variable %s has more than one line", name))
-			continue
+			return "", fmt.Errorf("its variable %s has more than one line", name)
 		}
-		_, writing := fmt.Fprintf(file, "%s=%s\n", name, env[name])
-		err = errors.Join(err, writing)
+		content = fmt.Appendf(content, "%s=%s\n", name, env[name])
 	}
-	if err = errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(file.Name())
-	}
-	return file.Name(), err
+	return tree.TempFile("", "pawskind-ci-env-", content)
 }
 
 // publishedPort parses the output of the engine's port command.

@@ -19,9 +19,9 @@ func FuzzStatements(f *testing.F) {
 		if strings.ContainsRune(user+database+password, 0) {
 			t.Skip("pgx refuses it: the protocol ends a string with it")
 		}
-		s := scratch{user: user, database: database, password: password}
+		s := scratch{login: login{user, password, database}}
 		var got []string
-		for _, statement := range s.statements(leftOver, leftOver) {
+		for _, statement := range s.statements(true, true) {
 			got = append(got, tokens(t, statement.sql))
 		}
 		name, owner := "<"+database+">", "<"+user+">"

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"syscall"
 	"time"
 
@@ -22,9 +21,6 @@ const identifyTimeout = 15 * time.Second
 // cannot, but the engine publishes either all ports of a node or none, so the owner of PostgreSQL's
 // port also owns that of Redis.
 func (e Environment) Identify(ctx context.Context) error {
-	if e.postgresAuth != "" { // the fake server in tests has no certificate
-		return nil
-	}
 	err := retry(ctx, identifyTimeout, func(ctx context.Context) (bool, error) {
 		err := e.verifyPostgres(ctx)
 		return !errors.Is(err, io.EOF) && !errors.Is(err, syscall.ECONNRESET), err
@@ -32,8 +28,7 @@ func (e Environment) Identify(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var dialer net.Dialer
-	server, err := dialer.DialContext(ctx, "tcp", e.Redis)
+	server, err := dial(ctx, e.Redis)
 	if err != nil {
 		return err
 	}
@@ -43,23 +38,17 @@ func (e Environment) Identify(ctx context.Context) error {
 // verifyPostgres makes a TLS handshake with the server and sends nothing else. Source: PostgreSQL,
 // "Message Flow", "SSL Session Encryption".
 func (e Environment) verifyPostgres(ctx context.Context) error {
-	var dialer net.Dialer
-	conn, err := dialer.DialContext(ctx, "tcp", e.Postgres)
+	conn, err := dial(ctx, e.Postgres)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = conn.Close() }()
-	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
-	defer stop()
-	request, err := (&pgproto3.SSLRequest{}).Encode(nil)
-	if err != nil {
-		return err
-	}
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	answer := make([]byte, 1)
-	if _, err := conn.Write(request); err != nil {
-		return fmt.Errorf("ask for TLS at %s: %w", e.Postgres, err)
+	if err = send(conn, &pgproto3.SSLRequest{}); err == nil {
+		_, err = io.ReadFull(conn, answer)
 	}
-	if _, err := io.ReadFull(conn, answer); err != nil {
+	if err != nil {
 		return fmt.Errorf("ask for TLS at %s: %w", e.Postgres, err)
 	}
 	if answer[0] != 'S' {

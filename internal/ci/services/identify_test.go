@@ -39,7 +39,7 @@ func TestIdentify_SendsNoPasswordToOtherPrograms(t *testing.T) {
 	require.ErrorContains(t, env.Identify(t.Context()), "another program listens")
 	require.Empty(t, <-rest)
 
-	config, err := configFor(env, "postgres", "secret", "postgres")
+	config, err := configFor(env, login{"postgres", "secret", "postgres"})
 	require.NoError(t, err)
 	require.NotNil(t, config.TLSConfig)
 	require.Empty(t, config.Fallbacks, "it never connects without TLS")

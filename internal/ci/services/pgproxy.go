@@ -3,6 +3,7 @@ package services
 import (
 	"cmp"
 	"context"
+	"io"
 	"maps"
 	"net"
 	"slices"
@@ -15,72 +16,62 @@ import (
 // and database, without TLS. Connections with other users and databases, which a job has created
 // itself, are passed on unchanged. Source: PostgreSQL, "Frontend/Backend Protocol", "Start-up".
 type postgresProxy struct {
-	env     Environment
-	want    databaseRequest
-	scratch scratch
+	env           Environment
+	want, scratch login
 }
 
-func (p *postgresProxy) serve(ctx context.Context, client net.Conn) {
+func (p postgresProxy) serve(ctx context.Context, client net.Conn) {
 	backend := pgproto3.NewBackend(client, client)
 	for {
-		first, err := backend.ReceiveStartupMessage()
-		if err != nil {
-			return
-		}
+		first, _ := backend.ReceiveStartupMessage() // nil after an error
 		switch m := first.(type) {
 		case *pgproto3.SSLRequest, *pgproto3.GSSEncRequest:
-			if _, err := client.Write([]byte{'N'}); err != nil {
-				return
+			if _, err := client.Write([]byte{'N'}); err == nil {
+				continue
 			}
-		case *pgproto3.CancelRequest:
-			p.cancel(ctx, m)
-			return
+		case *pgproto3.CancelRequest: // PostgreSQL accepts it without TLS, and does not answer
+			if server, err := dial(ctx, p.env.Postgres); err == nil {
+				_, _ = send(server, m), server.Close()
+			}
 		case *pgproto3.StartupMessage:
-			p.session(ctx, client, backend, m)
-			return
-		default:
-			return
+			p.session(ctx, client, backend, m.Parameters)
 		}
-	}
-}
-
-// cancel passes on a cancel request. PostgreSQL accepts it without TLS.
-func (p *postgresProxy) cancel(ctx context.Context, m *pgproto3.CancelRequest) {
-	var dialer net.Dialer
-	server, err := dialer.DialContext(ctx, "tcp", p.env.Postgres)
-	if err != nil {
 		return
 	}
-	defer func() { _ = server.Close() }()
-	if request, err := m.Encode(nil); err == nil {
-		_, _ = server.Write(request) // there is no response
-	}
 }
 
-func (p *postgresProxy) session(
-	ctx context.Context, client net.Conn, backend *pgproto3.Backend, start *pgproto3.StartupMessage,
+func send(to io.Writer, m pgproto3.Message) error {
+	encoded, err := m.Encode(nil)
+	if err == nil {
+		_, err = to.Write(encoded)
+	}
+	return err
+}
+
+func (p postgresProxy) session(
+	ctx context.Context, client net.Conn, backend *pgproto3.Backend, settings map[string]string,
 ) {
 	refuse := func(code, message string) {
-		backend.Send(&pgproto3.ErrorResponse{Severity: "FATAL", Code: code, Message: message})
-		_ = backend.Flush() // the connection is closed in any case
+		_ = send(client, &pgproto3.ErrorResponse{Severity: "FATAL", Code: code, Message: message}) // it ends anyway
 	}
-	user := start.Parameters["user"]
-	database := cmp.Or(start.Parameters["database"], user)
-	password, err := p.password(backend, user)
-	if err != nil {
-		return
-	}
-	if user == p.want.user {
-		if p.want.password != "" && password != p.want.password {
-			refuse("28P01", "password authentication failed for user \""+user+"\"")
+	as := login{user: settings["user"], database: cmp.Or(settings["database"], settings["user"])}
+	var err error
+	if as.user != p.want.user || p.want.password != "" {
+		if as.password, err = askPassword(backend); err != nil {
 			return
 		}
-		user, password = p.scratch.user, p.scratch.password
 	}
-	if database == p.want.database {
-		database = p.scratch.database
+	if as.user == p.want.user {
+		if as.password != p.want.password {
+			refuse("28P01", "password authentication failed for user \""+as.user+"\"")
+			return
+		}
+		as.user, as.password = p.scratch.user, p.scratch.password
 	}
-	server, err := p.server(ctx, user, password, database, start.Parameters)
+	if as.database == p.want.database {
+		as.database = p.scratch.database
+	}
+	server, err := p.connect(ctx, as, settings)
 	if err != nil {
 		refuse("08006", err.Error())
 		return
@@ -92,50 +83,36 @@ func (p *postgresProxy) session(
 	}
 	backend.Send(&pgproto3.BackendKeyData{ProcessID: server.PID, SecretKey: server.SecretKey})
 	backend.Send(&pgproto3.ReadyForQuery{TxStatus: server.TxStatus})
-	if backend.Flush() != nil {
-		return
+	if backend.Flush() == nil {
+		// The backend has buffered nothing of the session: clients send no queries before ReadyForQuery.
+		relay(client, server.Conn, func() { _, _ = io.Copy(server.Conn, client) })
 	}
-	// The backend has buffered nothing of the session: clients send no queries before ReadyForQuery.
-	copyBoth(client, server.Conn, server.Conn)
 }
 
-// password requests the client's password in plain text, which is safe on loopback. If the workflow
-// sets no password for the user, it requests none.
-func (p *postgresProxy) password(backend *pgproto3.Backend, user string) (string, error) {
-	if user == p.want.user && p.want.password == "" {
-		return "", nil
-	}
+// askPassword requests the client's password in plain text, which is safe on loopback.
+func askPassword(backend *pgproto3.Backend) (string, error) {
 	backend.Send(&pgproto3.AuthenticationCleartextPassword{})
-	if err := backend.Flush(); err != nil {
-		return "", err
-	}
-	if err := backend.SetAuthType(pgproto3.AuthTypeCleartextPassword); err != nil {
+	if err := cmp.Or(backend.Flush(), backend.SetAuthType(pgproto3.AuthTypeCleartextPassword)); err != nil {
 		return "", err
 	}
 	answer, err := backend.Receive()
-	if err != nil {
-		return "", err
-	}
 	if m, is := answer.(*pgproto3.PasswordMessage); is {
 		return m.Password, nil
 	}
-	return "", nil
+	return "", err
 }
 
-// server connects to the scratch database with the client's settings.
-func (p *postgresProxy) server(
-	ctx context.Context, user, password, database string, settings map[string]string,
+// connect connects to the environment with the client's settings.
+func (p postgresProxy) connect(
+	ctx context.Context, as login, settings map[string]string,
 ) (*pgconn.HijackedConn, error) {
-	config, err := configFor(p.env, user, password, database)
+	config, err := configFor(p.env, as)
 	if err != nil {
 		return nil, err
 	}
-	config.RuntimeParams = map[string]string{}
-	for name, value := range settings {
-		if name != "user" && name != "database" {
-			config.RuntimeParams[name] = value
-		}
-	}
+	delete(settings, "user")
+	delete(settings, "database")
+	config.RuntimeParams = settings
 	conn, err := pgconn.ConnectConfig(ctx, &config.Config)
 	if err != nil {
 		return nil, err

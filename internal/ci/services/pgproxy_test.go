@@ -76,16 +76,17 @@ func TestPostgresProxy(t *testing.T) {
 	address, came := server(t)
 	proxy := &postgresProxy{
 		env:     Environment{Postgres: address, postgresAuth: "password"},
-		want:    databaseRequest{"postgres", "postgres", "test"},
-		scratch: scratch{user: "ci_1", password: "secret", database: "ci_2"},
+		want:    login{"postgres", "postgres", "test"},
+		scratch: login{user: "ci_1", password: "secret", database: "ci_2"},
 	}
-	f, err := forward(loopback, 0, proxy.serve)
+	var undo undoStack
+	defer undo.run()
+	port, err := forward(loopback, 0, proxy.serve, &undo)
 	require.NoError(t, err)
-	defer f.close()
 	dial := func(user, password, database, mode string) (*pgx.Conn, error) {
 		config, err := pgx.ParseConfig(
 			fmt.Sprintf(
-				"host=127.0.0.1 port=%d sslmode=%s application_name=psql default_query_exec_mode=simple_protocol", f.port(), mode,
+				"host=127.0.0.1 port=%d sslmode=%s application_name=psql default_query_exec_mode=simple_protocol", port, mode,
 			),
 		)
 		require.NoError(t, err)

@@ -2,7 +2,6 @@ package services
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -17,45 +16,42 @@ import (
 // redisProxy gives clients access to a keyspace as if it were a server of their own: the keyspace
 // is database 0, and any password is accepted. It modifies only commands, so the order of replies
 // stays correct.
-type redisProxy struct {
-	address string
-	// tls is the configuration for the environment's Redis. It is nil for plain text.
-	tls   *tls.Config
-	space keyspace
-}
+type redisProxy struct{ space *keyspace }
 
-func (p *redisProxy) serve(ctx context.Context, client net.Conn) {
-	server, answers, err := p.login(ctx)
+func (p redisProxy) serve(ctx context.Context, client net.Conn) {
+	server, err := p.login(ctx)
 	if err != nil {
 		_, _ = fmt.Fprintf(client, "-ERR %s\r\n", strings.Join(strings.Fields(err.Error()), " "))
 		return
 	}
-	defer func() { _ = server.Close() }()
-	copyBoth(rewriting{client, p.rewrite}, server, answers)
-}
-
-func (p *redisProxy) dial(ctx context.Context) (net.Conn, error) {
-	dialer := &net.Dialer{Timeout: 5 * time.Second}
-	if p.tls == nil {
-		return dialer.DialContext(ctx, "tcp", p.address)
-	}
-	secure := tls.Dialer{NetDialer: dialer, Config: p.tls}
-	return secure.DialContext(ctx, "tcp", p.address)
+	relay(client, server, func() {
+		for in := bufio.NewReader(client); ; {
+			command, err := decode(in)
+			if err == nil && len(command) > 0 { // otherwise an empty line
+				_, err = server.Write(encode(p.rewrite(command)))
+			}
+			if err != nil {
+				return
+			}
+		}
+	})
 }
 
 // login connects as the keyspace's user.
-func (p *redisProxy) login(ctx context.Context) (net.Conn, *bufio.Reader, error) {
-	server, err := p.dial(ctx)
-	if err != nil {
-		return nil, nil, err
+func (p redisProxy) login(ctx context.Context) (net.Conn, error) {
+	dialer := &net.Dialer{Timeout: 5 * time.Second}
+	dial := dialer.DialContext
+	if config := p.space.env.RedisTLS; config != nil {
+		dial = (&tls.Dialer{NetDialer: dialer, Config: config}).DialContext
 	}
-	answers := bufio.NewReader(server)
-	for _, command := range [][]string{
-		{"AUTH", p.space.user, p.space.password},
-		{"SELECT", strconv.Itoa(p.space.number)},
-	} {
+	server, err := dial(ctx, "tcp", p.space.env.Redis)
+	if err != nil {
+		return nil, err
+	}
+	answers := bufio.NewReader(server) // it reads nothing ahead: Redis only answers
+	for _, command := range [][]string{{"AUTH"}, {"SELECT", "0"}} {
 		answer := ""
-		if _, err = server.Write(encode(command)); err == nil {
+		if _, err = server.Write(encode(p.rewrite(command))); err == nil {
 			answer, err = answers.ReadString('\n')
 		}
 		if err == nil && !strings.HasPrefix(answer, "+") {
@@ -63,14 +59,14 @@ func (p *redisProxy) login(ctx context.Context) (net.Conn, *bufio.Reader, error)
 		}
 		if err != nil {
 			_ = server.Close()
-			return nil, nil, fmt.Errorf("log in to Redis: %w", err)
+			return nil, fmt.Errorf("log in to Redis: %w", err)
 		}
 	}
-	return server, answers, nil
+	return server, nil
 }
 
 // rewrite adapts a command to the keyspace's user and database.
-func (p *redisProxy) rewrite(command []string) []string {
+func (p redisProxy) rewrite(command []string) []string {
 	switch strings.ToUpper(command[0]) {
 	case "AUTH":
 		return []string{"AUTH", p.space.user, p.space.password}
@@ -90,32 +86,6 @@ func (p *redisProxy) rewrite(command []string) []string {
 	return command
 }
 
-// rewriting is a client connection that rewrites the commands read from it.
-type rewriting struct {
-	net.Conn
-	rewrite func([]string) []string
-}
-
-// WriteTo implements io.WriterTo, which io.Copy uses.
-func (r rewriting) WriteTo(out io.Writer) (int64, error) {
-	in := bufio.NewReader(r.Conn)
-	var written int64
-	for {
-		command, err := decode(in)
-		if err != nil {
-			return written, err
-		}
-		if len(command) == 0 { // an empty line
-			continue
-		}
-		n, err := out.Write(encode(r.rewrite(command)))
-		written += int64(n)
-		if err != nil {
-			return written, err
-		}
-	}
-}
-
 // Redis's own limits for commands.
 const (
 	maxArguments  = 1 << 20
@@ -125,53 +95,46 @@ const (
 // decode reads one command: an array of bulk strings, or a line of words. Source: Redis, "Redis
 // serialization protocol specification".
 func decode(in *bufio.Reader) ([]string, error) {
-	line, err := in.ReadString('\n')
-	if err != nil {
-		return nil, err
+	if first, _ := in.Peek(1); string(first) != "*" {
+		line, err := in.ReadString('\n')
+		return strings.Fields(line), err
 	}
-	line = strings.TrimRight(line, "\r\n")
-	if !strings.HasPrefix(line, "*") {
-		return strings.Fields(line), nil
-	}
-	count, err := parseLength(line, maxArguments)
+	count, err := readLength(in, '*', maxArguments)
 	if err != nil {
 		return nil, err
 	}
 	var command []string
 	for range count {
-		line, err := in.ReadString('\n')
+		size, err := readLength(in, '$', maxBulkLength)
 		if err != nil {
 			return nil, err
 		}
-		if !strings.HasPrefix(line, "$") {
-			return nil, fmt.Errorf("expected a bulk string, got %q", line)
-		}
-		size, err := parseLength(strings.TrimRight(line, "\r\n"), maxBulkLength)
-		if err != nil {
-			return nil, err
-		}
-		var content bytes.Buffer
+		var content strings.Builder
 		if _, err := io.CopyN(&content, in, int64(size)+2); err != nil {
 			return nil, err
 		}
-		command = append(command, string(content.Bytes()[:size]))
+		command = append(command, content.String()[:size])
 	}
 	return command, nil
 }
 
-func parseLength(line string, most int) (int, error) {
-	n, err := strconv.Atoi(line[1:])
-	if err != nil || n < 0 || n > most {
-		return 0, fmt.Errorf("invalid length %q", line)
+// readLength reads the line that begins an array or a bulk string.
+func readLength(in *bufio.Reader, kind byte, most int) (int, error) {
+	line, err := in.ReadString('\n')
+	if err != nil {
+		return 0, err
+	}
+	n, err := strconv.Atoi(strings.TrimRight(line[1:], "\r\n"))
+	if err != nil || line[0] != kind || n < 0 || n > most {
+		return 0, fmt.Errorf("expected %c and a length, got %q", kind, line)
 	}
 	return n, nil
 }
 
 func encode(command []string) []byte {
-	var b bytes.Buffer
-	_, _ = fmt.Fprintf(&b, "*%d\r\n", len(command))
+	b := fmt.Appendf(nil, "*%d\r\n", len(command))
 	for _, argument := range command {
-		_, _ = fmt.Fprintf(&b, "$%d\r\n%s\r\n", len(argument), argument)
+		b = fmt.Appendf(b, "$%d\r\n%s\r\n", len(argument), argument)
 	}
-	return b.Bytes()
+	return b
 }

@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -79,8 +80,8 @@ type service struct {
 	ports []mapping
 	log   io.Writer
 	undo  *undoStack
-	// exposed are the ports that the image declares.
-	exposed []string
+	// address is complete when the service has started.
+	address schedule.ServiceAddress
 }
 
 // Start starts the services of a job and waits until they are healthy. Jobs that need the same port
@@ -107,38 +108,38 @@ func (p *Provider) Start(
 	addresses := map[string]schedule.ServiceAddress{}
 	for _, s := range all {
 		began := time.Now()
-		address, where, err := p.start(ctx, s)
+		s.address = schedule.ServiceAddress{Host: ownAddress(), Ports: map[string]int{}}
+		where, err := p.start(ctx, &s)
 		if err != nil {
 			return nil, undo.run, err
 		}
-		addresses[s.Name] = address
+		addresses[s.Name] = s.address
 		_, _ = fmt.Fprintf(log, "Service %s: %s, ready after %s\n", s.Name, where, time.Since(began).Round(time.Millisecond))
 	}
 	return addresses, undo.run, nil
 }
 
-// start starts a service and returns its address and a description of its server.
-func (p *Provider) start(ctx context.Context, s service) (schedule.ServiceAddress, string, error) {
+// start starts a service and returns a description of its server.
+func (p *Provider) start(ctx context.Context, s *service) (string, error) {
 	kind := kindOf(s.Image)
 	if p.From == FromContainer || kind == "" || len(s.Volumes) > 0 || s.Entrypoint+s.Command != "" {
-		address, err := p.container(ctx, s)
-		return address, "a container of " + s.Image, err
+		return "a container of " + s.Image, p.container(ctx, s)
 	}
 	env, err := p.Environment(ctx)
 	if err != nil {
-		return schedule.ServiceAddress{}, "", err
+		return "", err
 	}
-	server, at, start := "PostgreSQL", env.Postgres, p.postgres
+	at, start := env.Postgres, s.postgres
 	if kind == kindRedis {
-		server, at, start = "Redis", env.Redis, p.redis
+		at, start = env.Redis, s.redis
 	}
-	address, where, err := start(ctx, s, env)
+	where, err := start(ctx, env)
 	if err != nil {
 		const message = "the service %s cannot use the stack's %s at %s"
-		return address, "", problem.New(problem.ServiceUnavailable, message, s.Name, server, at).Because(err).
+		return "", problem.New(problem.ServiceUnavailable, message, s.Name, kind, at).Because(err).
 			Do("See pawskind health, or use --services container")
 	}
-	return address, where, nil
+	return where, nil
 }
 
 // readyTimeout limits how long to wait for a database to respond.
@@ -164,15 +165,19 @@ func retry(ctx context.Context, limit time.Duration, try func(ctx context.Contex
 
 // Kinds of services that the environment provides.
 const (
-	kindPostgres = "postgres"
-	kindRedis    = "redis"
+	kindPostgres = "PostgreSQL"
+	kindRedis    = "Redis"
 )
+
+// imageName matches the name of an image without its registry, and the major version in its tag.
+var imageName = regexp.MustCompile(`^([^:@]*):?([0-9]*)`)
+
+// majorOf returns the major version in an image's tag, or "".
+func majorOf(image string) string { return imageName.FindStringSubmatch(path.Base(image))[2] }
 
 // kindOf returns the kind of service for an image, or "" if the environment does not provide it.
 func kindOf(image string) string {
-	name, _, _ := strings.Cut(path.Base(image), ":")
-	name, _, _ = strings.Cut(name, "@")
-	switch name {
+	switch imageName.FindStringSubmatch(path.Base(image))[1] {
 	case "postgres", "postgresql":
 		return kindPostgres
 	case "redis", "valkey":
@@ -235,15 +240,15 @@ func (p *Provider) reservePort(ctx context.Context, port int, log io.Writer) (fu
 }
 
 // undoStack has cleanup functions. They run in reverse order.
-type undoStack struct{ undo []func() }
+type undoStack []func()
 
-func (s *undoStack) add(f func()) { s.undo = append(s.undo, f) }
+func (s *undoStack) add(f func()) { *s = append(*s, f) }
 
 func (s *undoStack) run() {
-	for _, f := range slices.Backward(s.undo) {
+	for _, f := range slices.Backward(*s) {
 		f()
 	}
-	s.undo = nil
+	*s = nil
 }
 
 // addWithContext adds a function that needs a context, also after that of the job has ended.

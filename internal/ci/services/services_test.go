@@ -3,10 +3,12 @@ package services
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"io"
 	"net"
 	"os"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -49,7 +51,7 @@ func TestMajorOf(t *testing.T) {
 }
 
 func TestRequestedDatabase_HasTheImagesDefaults(t *testing.T) {
-	for want, env := range map[databaseRequest]map[string]string{
+	for want, env := range map[login]map[string]string{
 		{"postgres", "x", "postgres"}: {"POSTGRES_PASSWORD": "x"},
 		{"app", "x", "app"}:           {"POSTGRES_PASSWORD": "x", "POSTGRES_USER": "app"},
 		{"app", "", "test"}:           {"POSTGRES_USER": "app", "POSTGRES_DB": "test"},
@@ -76,8 +78,8 @@ func TestRunArguments(t *testing.T) {
 		Service: ci.Service{Name: "db", Image: "mysql:8", Options: `--health-cmd "mysqladmin ping" --health-retries 5`},
 		job:     "test (1)", ports: []mapping{{3307, 3306}, {0, 33060}},
 	}
-	s.exposed, s.Volumes, s.Command = []string{"3306"}, []string{"data:/var/lib/mysql"}, "mysqld --sql-mode 'a b'"
-	args, err := s.runArguments("n", "/tmp/e", "127.70.0.1")
+	s.address.Host, s.Volumes, s.Command = "127.70.0.1", []string{"data:/var/lib/mysql"}, "mysqld --sql-mode 'a b'"
+	args, err := s.runArguments("n", "/tmp/e", []string{"3306"})
 	require.NoError(t, err)
 	require.Equal(
 		t,
@@ -171,9 +173,13 @@ func TestOpenPorts_RedirectsTakenPorts(t *testing.T) {
 	var undo undoStack
 	defer undo.run()
 	echo := func(_ context.Context, c net.Conn) { _, _ = io.Copy(c, c) }
-	address, err := openPorts([]mapping{{asked, 5432}}, 5432, echo, &undo)
+	s := service{ports: []mapping{{asked, 5432}}, undo: &undo}
+	s.address = schedule.ServiceAddress{Host: ownAddress(), Ports: map[string]int{}}
+	port, err := s.openPorts(5432, echo)
 	require.NoError(t, err)
+	address := s.address
 	got := address.Ports["5432"]
+	require.Equal(t, strconv.Itoa(got), port)
 	require.NotEqual(t, asked, got)
 	named, err := net.Dial("tcp", net.JoinHostPort(address.Host, "5432"))
 	require.NoError(t, err, "jobs in containers reach the service at its own port")
@@ -193,7 +199,7 @@ func TestOpenPorts_RedirectsTakenPorts(t *testing.T) {
 }
 
 func TestRedisProxy_RewritesCommands(t *testing.T) {
-	p := &redisProxy{space: keyspace{number: 3, user: "u", password: "p"}}
+	p := &redisProxy{space: &keyspace{number: 3, user: "u", password: "p"}}
 	for command, want := range map[string]string{
 		"GET key":                          "GET key",
 		"auth anything":                    "AUTH u p",
@@ -206,6 +212,35 @@ func TestRedisProxy_RewritesCommands(t *testing.T) {
 	} {
 		require.Equal(t, strings.Fields(want), p.rewrite(strings.Fields(command)), command)
 	}
+}
+
+// A database whose size could not be read was once emptied when the job ended, with the keys of other applications.
+func TestRedis_DoesNotEmptyADatabaseOfUnknownContent(t *testing.T) {
+	var server undoStack
+	commands := make(chan string, 100)
+	port, err := forward(loopback, 0, func(_ context.Context, client net.Conn) {
+		answers := map[string]string{"ping": "+PONG", "select": "+OK", "set": "+OK", "sismember": ":0", "del": ":1"}
+		for in := bufio.NewReader(client); ; {
+			command, err := decode(in)
+			if err != nil {
+				return
+			}
+			commands <- strings.Join(command, " ")
+			_, _ = io.WriteString(client, cmp.Or(answers[command[0]], "-ERR not now")+"\r\n")
+		}
+	}, &server)
+	require.NoError(t, err)
+	s := service{undo: &undoStack{}}
+	_, err = s.redis(t.Context(), Environment{Redis: hostPort(loopback, port)})
+	server.run()
+	close(commands)
+	require.ErrorContains(t, err, "not now")
+	require.Empty(t, *s.undo, "nothing is emptied after the job")
+	var last string
+	for last = range commands {
+		require.NotEqual(t, "FLUSHDB", last)
+	}
+	require.Equal(t, "del "+keyLease+"1", last)
 }
 
 // FuzzDecode checks that encoded commands are decoded unchanged, and that invalid input gives an
