@@ -210,18 +210,6 @@ func inputsEnv[V any](inputs map[string]V) map[string]string {
 	return env
 }
 
-// connect returns the variables with which JavaScript and container actions reach the run's
-// artifacts and caches.
-func (l *leg) connect() (map[string]string, error) {
-	server, err := l.runner.servers(l.in)
-	if err != nil {
-		return nil, err
-	}
-	env, token := server.Job(l.journal.artifact)
-	l.in.Mask(token)
-	return env, nil
-}
-
 // node runs a JavaScript action with the installed Node.js.
 func (t *task) node(ctx context.Context, action *manifest, folder string, inputs map[string]string) error {
 	servers, err := t.servers()

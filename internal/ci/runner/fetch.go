@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -61,11 +61,10 @@ func (a *actions) fetch(ctx context.Context, name, ref string) (string, error) {
 }
 
 func unreachable(err error) bool {
-	return errors.Is(err, context.DeadlineExceeded) || err != nil &&
-		slices.ContainsFunc([]string{"resolve host", "connect to", "unable to access"}, func(text string) bool {
-			return strings.Contains(err.Error(), text)
-		})
+	return errors.Is(err, context.DeadlineExceeded) || err != nil && noNetwork.MatchString(err.Error())
 }
+
+var noNetwork = regexp.MustCompile(`resolve host|connect to|unable to access`)
 
 // clone downloads one version of a repository. The folder appears atomically.
 func clone(ctx context.Context, address, ref, folder string) error {

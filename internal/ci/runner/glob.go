@@ -107,10 +107,7 @@ func matches(file string, patterns []string, suffix string) bool {
 // hashFiles implements the function of that name in expressions. It returns a digest of the digests
 // of the matching files in the order of their paths, or "" without files.
 func (m *machine) hashFiles(arguments []string) (string, error) {
-	var patterns []string
-	for _, a := range arguments {
-		patterns = append(patterns, lines(a)...)
-	}
+	patterns := lines(strings.Join(arguments, "\n"))
 	patterns = slices.DeleteFunc(patterns, func(p string) bool { return p == "--follow-symbolic-links" })
 	names, err := m.files(m.workspace(), m.patterns(patterns), true)
 	if err != nil || len(names) == 0 {

@@ -29,7 +29,7 @@ type leg struct {
 	// after a cancellation.
 	running, alive context.Context
 	late           func() context.Context
-	// servers returns the result of connect, which is called only once.
+	// servers returns the result of Runner.connect, which is called only once.
 	servers func() (map[string]string, error)
 	// env has the job's contexts. Steps have additional ones.
 	env       *expression.Env
@@ -60,7 +60,8 @@ func (r *Runner) Run(
 	}
 	alive, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
-	l.alive, l.late, l.servers = alive, sync.OnceValue(l.afterCancel), sync.OnceValues(l.connect)
+	l.alive, l.late = alive, sync.OnceValue(l.afterCancel)
+	l.servers = sync.OnceValues(func() (map[string]string, error) { return r.connect(in, l.journal.artifact) })
 	l.journal = &journal{log: in.Log, emit: emit, result: ci.JobResult{Conclusion: ci.Success}}
 	result := &l.journal.result
 	if err := l.prepare(ctx, plan); err != nil {

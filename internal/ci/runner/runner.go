@@ -110,18 +110,20 @@ func (r *Runner) files(ctx context.Context) (*tree.Snapshot, error) {
 	return s, nil
 }
 
-// servers returns the server of artifacts and caches for JavaScript and container actions. It
-// starts the server on the first call.
-func (r *Runner) servers(in schedule.Inputs) (*toolkit.Server, error) {
+// connect returns the variables with which a job's JavaScript and container actions reach the run's artifacts and
+// caches. It starts their server on the first call. kept is called for each artifact that the job uploads.
+func (r *Runner) connect(in schedule.Inputs, kept func(artifact string)) (_ map[string]string, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.toolkit != nil {
-		return r.toolkit, nil
+	if r.toolkit == nil {
+		folders := toolkit.Folders{Artifacts: in.ArtifactsDir, Cache: in.CacheDir, Uploads: r.workRoot.folder}
+		if r.toolkit, err = toolkit.Start(folders, r.options.RunID); err != nil {
+			return nil, err
+		}
 	}
-	var err error
-	folders := toolkit.Folders{Artifacts: in.ArtifactsDir, Cache: in.CacheDir, Uploads: r.workRoot.folder}
-	r.toolkit, err = toolkit.Start(folders, r.options.RunID)
-	return r.toolkit, err
+	env, token := r.toolkit.Job(kept)
+	in.Mask(token)
+	return env, nil
 }
 
 // ShouldRun evaluates the `if` of the job, after those of the jobs that called its workflow.

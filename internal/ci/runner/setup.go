@@ -2,6 +2,7 @@ package runner
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -52,28 +53,22 @@ func (t setupStep) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	home, installed, advice := "", "", "in the container: take an image that has it"
-	if !t.machine.contained() { // a container has only its own tools
-		advice = "on this machine: install it"
-		if !fits(have) {
-			all := toolchain.Find(name, os.Environ())
-			if other, found := toolchain.Choose(all, requested, have); found {
-				have, home = other.Version, other.Home
-				t.variables.addPath(other.Bin())
-			}
-			installed = listInstalled(all)
+	home, advice, instead := "", "on this machine: install it", ""
+	if t.machine.contained() { // a container has only its own tools
+		advice, instead = "in the container: take an image that has it", "the container has "+have
+	} else if !fits(have) {
+		all := toolchain.Find(name, os.Environ())
+		if other, found := toolchain.Choose(all, requested, have); found {
+			have, home = other.Version, other.Home
+			t.variables.addPath(other.Bin())
 		}
+		instead = "this machine has none" + listInstalled(all) + ": " + have + " is used"
 	}
 	if have == "" {
 		return fmt.Errorf("%s asks for %s %s, and there is none %s", action, name, requested, advice)
 	}
 	if !fits(have) {
-		if t.machine.contained() {
-			t.out.warn("the workflow asks for %s %s, and the container has %s", name, requested, have)
-		} else {
-			const message = "the workflow asks for %s %s, and this machine has none%s: %s is used"
-			t.out.warn(message, name, requested, installed, have)
-		}
+		t.out.warn("the workflow asks for %s %s, and %s", name, requested, instead)
 		t.notice(action, fmt.Sprintf("GitHub installs %s %s; locally %s is used", name, requested, have))
 	}
 	t.out.print("%s", strings.TrimSpace(fmt.Sprintf("%s %s is used; asked for: %s %s", name, have, requested, home)))
@@ -160,9 +155,7 @@ func (t setupStep) linkPython(path string) error {
 		return err
 	}
 	folder := t.machine.path("tools/python")
-	if err = os.MkdirAll(folder, 0o755); err == nil {
-		err = os.Symlink(python, filepath.Join(folder, "python"))
-	}
+	err = cmp.Or(os.MkdirAll(folder, 0o755), os.Symlink(python, filepath.Join(folder, "python")))
 	if err != nil && !os.IsExist(err) {
 		return fmt.Errorf("create a link for python: %w", err)
 	}
@@ -174,10 +167,10 @@ func (t setupStep) linkPython(path string) error {
 // links.
 func homeOf(name, path string) string {
 	program, err := lookPath(name, path)
-	if err != nil {
-		return ""
+	if err == nil {
+		program, err = filepath.EvalSymlinks(program)
 	}
-	if program, err = filepath.EvalSymlinks(program); err != nil {
+	if err != nil {
 		return ""
 	}
 	return filepath.Dir(filepath.Dir(program))
