@@ -97,41 +97,23 @@ func (d Disk) CopyFile(from string, out Disk, to string) error {
 	return out.Write(to, source, info.Mode().Perm()|0o600)
 }
 
-// setFolderTimes sets the time of each folder to that of the newest file below it. Otherwise tools
-// that cache results, such as go test, would take new folders for changed ones.
-func setFolderTimes(root string) error {
-	var folders []string
-	youngest := map[string]time.Time{}
-	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+// setFolderTimes sets the time of each folder to that of the newest file below it, and returns the outermost. Otherwise
+// tools that cache results, such as go test, would take new folders for changed ones.
+func setFolderTimes(folder string) (time.Time, error) {
+	entries, err := os.ReadDir(folder)
+	times := []time.Time{time.Unix(0, 0)}
+	for _, entry := range entries {
+		info, failed := entry.Info()
 		switch {
-		case err != nil:
-			return err
-		case entry.IsDir() && entry.Name() == ".git":
-			return filepath.SkipDir
-		case entry.IsDir():
-			folders = append(folders, path)
-			return nil
+		case failed == nil && !entry.IsDir():
+			times = append(times, info.ModTime())
+		case failed == nil && entry.Name() != ".git":
+			var at time.Time
+			at, failed = setFolderTimes(filepath.Join(folder, entry.Name()))
+			times = append(times, at)
 		}
-		info, err := entry.Info()
-		if err == nil && info.ModTime().After(youngest[filepath.Dir(path)]) {
-			youngest[filepath.Dir(path)] = info.ModTime()
-		}
-		return err
-	})
-	if err != nil {
-		return err
+		err = cmp.Or(err, failed)
 	}
-	for _, folder := range slices.Backward(folders) { // subfolders first
-		at := youngest[folder]
-		if up := filepath.Dir(folder); at.After(youngest[up]) {
-			youngest[up] = at
-		}
-		if at.IsZero() {
-			at = time.Unix(0, 0)
-		}
-		if err := os.Chtimes(folder, at, at); err != nil {
-			return err
-		}
-	}
-	return nil
+	newest := slices.MaxFunc(times, time.Time.Compare)
+	return newest, cmp.Or(err, os.Chtimes(folder, newest, newest))
 }

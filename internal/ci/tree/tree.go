@@ -38,15 +38,11 @@ func Take(ctx context.Context, repo, folder string) (*Snapshot, error) {
 		return nil, err
 	}
 	for _, name := range listed {
-		if nested, is := strings.CutSuffix(name, "/"); is {
-			s.Submodules = append(s.Submodules, nested)
-			continue
-		}
 		switch err := copyFile(filepath.Join(repo, name), filepath.Join(s.tree(), name)); {
 		case err == nil:
 			s.files = append(s.files, name)
 		case errors.Is(err, errFolder):
-			s.Submodules = append(s.Submodules, name)
+			s.Submodules = append(s.Submodules, strings.TrimSuffix(name, "/"))
 		case errors.Is(err, fs.ErrNotExist): // deleted and not committed
 		default:
 			return nil, fmt.Errorf("copy %s: %w", name, err)
@@ -116,7 +112,7 @@ func (s *Snapshot) Checkout(ctx context.Context, folder string, wanted func(name
 			return err
 		}
 	}
-	if err := setFolderTimes(folder); err != nil {
+	if _, err := setFolderTimes(folder); err != nil {
 		return fmt.Errorf("set the modification times of the folders of %s: %w", folder, err)
 	}
 	return markSkipped(ctx, folder, left)
