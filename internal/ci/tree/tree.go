@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 )
 
 // Snapshot is a copy of the repository at the beginning of a run.
@@ -43,7 +44,7 @@ func Take(ctx context.Context, repo, folder string) (*Snapshot, error) {
 			s.files = append(s.files, name)
 		case errors.Is(err, errFolder):
 			s.Submodules = append(s.Submodules, strings.TrimSuffix(name, "/"))
-		case errors.Is(err, fs.ErrNotExist): // deleted and not committed
+		case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ENOTDIR): // deleted and not committed
 		default:
 			return nil, fmt.Errorf("copy %s: %w", name, err)
 		}

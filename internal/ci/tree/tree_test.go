@@ -137,6 +137,25 @@ func TestCheckout_SetsStableFolderTimes(t *testing.T) {
 	require.Equal(t, first[""].Add(time.Minute), later[""])
 }
 
+func TestTake_WorksIfAFileHasReplacedAFolder(t *testing.T) {
+	repo := repository(t)
+	require.NoError(t, os.RemoveAll(filepath.Join(repo, "dir")))
+	put(t, repo, "dir", "now a file")
+	s, err := Take(t.Context(), repo, filepath.Join(t.TempDir(), "snapshot"))
+	require.NoError(t, err)
+	require.FileExists(t, s.Path("dir"))
+}
+
+func TestTake_LeavesNestedRepositoriesEmpty(t *testing.T) {
+	repo := repository(t)
+	put(t, repo, "nested/file", "text")
+	run(t, filepath.Join(repo, "nested"), "git", "init", "-q")
+	s, err := Take(t.Context(), repo, filepath.Join(t.TempDir(), "snapshot"))
+	require.NoError(t, err)
+	require.Equal(t, []string{"nested"}, s.Submodules)
+	require.NoFileExists(t, s.Path("nested/file"))
+}
+
 func TestTake_WorksWithoutACommit(t *testing.T) {
 	repo := t.TempDir()
 	run(t, repo, "git", "init", "-q", "-b", "main")
