@@ -68,7 +68,7 @@ func fakeEngine(t *testing.T, script string) *machine {
 }
 
 // LD_PRELOAD in GITHUB_ENV once ran a program of the container on the host.
-func TestExec_KeepsTheJobsVariablesFromTheClient(t *testing.T) {
+func TestInContainer_KeepsTheJobsVariablesFromTheClient(t *testing.T) {
 	m := fakeEngine(t, `echo "$@"; echo "${LD_PRELOAD-unset} $DOCKER_HOST $PATH $KEY $RUNNER_TRACKING_ID"; cat "$5"`)
 	var out strings.Builder
 	inside := command{args: []string{"sh"}, dir: "/work", out: &out, env: map[string]string{
