@@ -70,7 +70,8 @@ USER shop
 		},
 		app:  project.App{Kind: project.KindDockerfile},
 		want: Image{User: 501, Group: 500, WorkingDir: "/"},
-		run:  "id -un", output: "shop\n",
+		// Maven and node-gyp, which a Dockerfile can install, fail if these name folders that do not exist.
+		run: "id -un && echo -n $JAVA_HOME$npm_config_nodedir", output: "shop\n",
 	},
 	"a Node.js server": {
 		files: map[string]string{

@@ -2,6 +2,7 @@ package build
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -64,10 +65,14 @@ func (b *Builder) dockerfile(ctx context.Context, app project.App) (Image, error
 
 // makeFirst builds the first way that works. Without any, it returns err.
 func (b *Builder) makeFirst(ctx context.Context, app project.App, ways []way, err error) (Image, error) {
-	for _, w := range ways {
+	for i, w := range ways {
 		var image Image
 		if image, err = b.make(ctx, app, w); err == nil || ctx.Err() != nil {
 			return image, err
+		}
+		var failed *images.BuildError
+		if i < len(ways)-1 && errors.As(err, &failed) {
+			b.Progress.Note("%s: the build failed, so it is tried in another way: %s", app.Name, failed.Reason())
 		}
 	}
 	return Image{}, err

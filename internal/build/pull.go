@@ -43,7 +43,7 @@ func (b *Builder) pull(ctx context.Context, ref string) error {
 // pullAll pulls images. It returns those that cannot be had, and why.
 func (b *Builder) pullAll(ctx context.Context, bases []base) (missing []base, reason error) {
 	for _, one := range bases {
-		if err := b.pull(ctx, one.ref); err != nil {
+		if err := b.pull(ctx, one.ref); err != nil && !noregistry.Base(ctx, b.Engine, b.Root, one.ref) {
 			missing, reason = append(missing, one), err
 		}
 	}

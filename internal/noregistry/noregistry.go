@@ -35,6 +35,12 @@ func Debian(ctx context.Context, e *engine.Engine, root, suite string) error {
 	return bases.Debian(ctx, e, root, suite)
 }
 
+// Base provides a base image that cannot be pulled, if it is the Debian that all stand-ins are built on. It reports
+// whether the engine has it now.
+func Base(ctx context.Context, e *engine.Engine, root, ref string) bool {
+	return engine.FullName(ref) == "docker.io/library/debian:trixie-slim" && Debian(ctx, e, root, "trixie") == nil
+}
+
 // StandIn returns the image that can take the place of a base image such as node:22, if there is one.
 func StandIn(ref string) (bases.StandIn, bool) { return bases.Find(ref) }
 

@@ -161,9 +161,16 @@ func javaOf(tag string) string {
 }
 
 func debianWith(name string, packages ...string) StandIn {
+	args := map[string]string{"PACKAGES": strings.Join(packages, " ")}
+	if strings.Contains(args["PACKAGES"], "openjdk-") {
+		args["JAVA_FOLDER"] = "/opt/java/openjdk"
+	}
+	if slices.Contains(packages, "nodejs") {
+		args["NODE_FOLDER"] = "/usr/local/lib/pawskind/node"
+	}
 	return StandIn{
 		Name: "base-" + name, Context: folder + "/base", Dockerfile: folder + "/base/Dockerfile", Suite: "trixie",
-		Args:  map[string]string{"PACKAGES": strings.Join(packages, " ")},
+		Args:  args,
 		Files: []string{"commands", "languages", "setup"},
 		Takes: time.Minute,
 	}
