@@ -3,6 +3,7 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/pods"
 )
 
 // members lists the pods of a component.
@@ -27,7 +29,7 @@ func (r *Reconciler) members(
 	); err != nil {
 		return nil, fmt.Errorf("list the pods of %s: %w", component, err)
 	}
-	return list.Items, nil
+	return slices.DeleteFunc(list.Items, pods.IsIdleRelay), nil
 }
 
 func (r *Reconciler) deletePod(ctx context.Context, namespace, name string) error {

@@ -9,10 +9,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/etcd"
 	"github.com/paws360/pawskind/internal/health"
+	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
 	"github.com/paws360/pawskind/internal/operator/rollout"
 )
@@ -123,4 +125,19 @@ func TestTakenUp_WaitsForKubernetesToObserveTheChange(t *testing.T) {
 			require.Equal(t, c.taken, a.takenUp(set))
 		})
 	}
+}
+
+// A rotation waits until all pods of an app have the new secrets, and the relay of a killed 'pawskind dev' never has.
+func TestMembers_LeavesOutAnIdleRelay(t *testing.T) {
+	env := &v1alpha1.PawsEnvironment{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "shop"}}
+	pod := func(name string) *corev1.Pod {
+		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, Labels: naming.PodLabels(env, "web")}}
+	}
+	relay := pod("web-local")
+	relay.Labels[naming.LabelRelay] = "true"
+	r := &Reconciler{Client: fake.NewClientBuilder().WithObjects(pod("web-1"), relay).Build()}
+	list, err := r.members(t.Context(), env, "web")
+	require.NoError(t, err)
+	require.Len(t, list, 1)
+	require.Equal(t, "web-1", list[0].Name)
 }

@@ -128,7 +128,7 @@ func (x Examiner) symptoms(ctx context.Context, pod *corev1.Pod) (app.Symptoms, 
 	if !s.Ready {
 		s.Check = x.client.CheckMessage(ctx, pod)
 	}
-	if pod.Labels[naming.LabelRelay] != "" { // the app runs on this machine
+	if pods.IsRelay(*pod) { // the app runs on this machine
 		return s, nil
 	}
 	var err error

@@ -220,6 +220,13 @@ func IsReady(pod *corev1.Pod) bool {
 	return false
 }
 
+// IsRelay reports whether the pod passes an app's connections to a developer's machine. It has the labels of the app.
+func IsRelay(pod corev1.Pod) bool { return pod.Labels[naming.LabelRelay] != "" }
+
+// IsIdleRelay reports whether the pod is a relay that does not serve, such as that of a killed 'pawskind dev'. It does
+// not count as a pod of its app.
+func IsIdleRelay(pod corev1.Pod) bool { return IsRelay(pod) && !IsReady(&pod) }
+
 // Controlled reports whether the environment is the object's controlling owner.
 func Controlled(env *v1alpha1.PawsEnvironment, object metav1.Object) bool {
 	return metav1.IsControlledBy(object, env)

@@ -59,7 +59,7 @@ func (d *diagnosis) list(ctx context.Context) []corev1.Pod {
 				cmp.Compare(order(a.Labels[naming.LabelComponent]), order(b.Labels[naming.LabelComponent])),
 				cmp.Compare(a.Name, b.Name))
 		})
-		all = append(all, list.Items...)
+		all = append(all, slices.DeleteFunc(list.Items, pods.IsIdleRelay)...)
 	}
 	return all
 }

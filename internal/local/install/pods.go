@@ -51,7 +51,7 @@ func (c *Client) Select(ctx context.Context, namespace, service string) ([]corev
 	}
 	var found []corev1.Pod
 	var known []string
-	for _, pod := range list.Items {
+	for _, pod := range slices.DeleteFunc(list.Items, pods.IsIdleRelay) {
 		component := pod.Labels[naming.LabelComponent]
 		if service == "" || component == service || pod.Name == service {
 			found = append(found, pod)

@@ -25,6 +25,9 @@ func (c *Client) Restart(ctx context.Context, namespace, service string, p *prog
 	if err != nil {
 		return err
 	}
+	if own := slices.DeleteFunc(slices.Clone(list), pods.IsRelay); len(own) > 0 {
+		list = own
+	}
 	whole := list[0].Labels[naming.LabelComponent] == service
 	switch {
 	case whole && isJob(&list[0]):

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/pods"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -69,8 +70,9 @@ func (c *Client) SetTracing(ctx context.Context, env *v1alpha1.PawsEnvironment, 
 // awaitOnly waits until all pods of an app are as wanted. Those that end still answer requests of open connections.
 func (c *Client) awaitOnly(ctx context.Context, namespace, app string, wanted func(corev1.PodSpec) bool) error {
 	for {
-		pods, err := c.Select(ctx, namespace, app)
-		if err == nil && !slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return !wanted(pod.Spec) }) {
+		list, err := c.Select(ctx, namespace, app)
+		old := func(pod corev1.Pod) bool { return !pods.IsRelay(pod) && !wanted(pod.Spec) }
+		if err == nil && !slices.ContainsFunc(list, old) {
 			return nil
 		}
 		if sleep(ctx, 300*time.Millisecond) != nil {
