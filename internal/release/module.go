@@ -11,6 +11,8 @@ import (
 	"runtime/debug"
 
 	"golang.org/x/tools/txtar"
+
+	"github.com/paws360/pawskind/internal/local/gobuild"
 )
 
 // installedModule returns the module of a program that 'go install MODULE@VERSION' built. Go has its sources, because
@@ -48,7 +50,7 @@ func fromModule(module debug.Module, folder string) error {
 	}
 	// The flags are those of all other programs in images: Go compiles a package again for other flags.
 	_, err = goTool(folder, append([]string{
-		"build", "-trimpath", "-gcflags=all=-dwarf=false", "-buildvcs=false", "-ldflags=-s -w", "-o", "bin/",
+		"build", "-trimpath", "-gcflags=all=" + gobuild.CompilerFlags(), "-buildvcs=false", "-ldflags=-s -w", "-o", "bin/",
 	}, clusterPrograms...)...)
 	return err
 }
