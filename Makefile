@@ -240,12 +240,6 @@ verify-generated: generate ## Fail if generated files are out of date
 
 ##@ Test
 
-# Tests that take minutes each. Only make test-faults runs them. The rest of them use rights that make test-leaks checks.
-LONGEST_TESTS = MinimumMachine|DockerCompose|InterruptedCommands|Troubleshooting_|EveryFailpoint|TC015|TC039|TC040|WithoutARestart|TheCAIsRotated|EachCapability|RedisByTLS|Scaling
-# Tests of rare events, for which make test has no time. make test-faults and make test-leaks run them.
-RARE_TESTS = TC028|TC034|NodeRestart|KilledCommand|TestUpgrade_|FollowsTheBranch|Metrics_|Files_Shrink|AreLowered|IsCopiedAgain|BusyDisk|TwoEnvironments|OperatorCanBeFrozen|SurviveTheirAgent|UnusedCopy|InterruptedDrill
-export SLOW_TESTS = $(LONGEST_TESTS)|TC013|Drills|UnderClients|InterruptedRotation|DeletedPods|InterruptedStart|$(RARE_TESTS)
-
 .PHONY: test
 test: host build ## Run unit, API and end-to-end tests on a real cluster
 	@hack/test.sh
@@ -255,8 +249,9 @@ test-unit: ## Run the unit tests
 	@go test ./api/... ./cmd/... ./controllers/... ./hack/... ./internal/...
 
 .PHONY: test-faults
-test-faults: images node-image ## Run the slow tests: all drills, failpoints and manual recoveries
-	@PAWSKIND_SCENARIOS=all go test -count=1 -timeout 150m -v -run '$(SLOW_TESTS)|TC001|TC01[0-2]|Faults' ./test/e2e
+test-faults: images node-image ## Run all end-to-end tests, also the slow ones: drills, failpoints, manual recoveries
+	@hack/host/tools.sh
+	@PAWSKIND_SCENARIOS=all go test -count=1 -timeout 180m -v ./test/e2e
 
 .PHONY: test-security
 test-security: $(PAWSKIND) ## Run the attack matrix against your running stack
@@ -268,12 +263,12 @@ test-podman: ## Run the end-to-end tests on Podman
 	@hack/host/tools.sh
 	@PAWSKIND_PROVIDER=podman $(MAKE) --no-print-directory build images node-image
 	@PAWSKIND_PROVIDER=podman bin/pawskind ci --job unit # the end-to-end tests run the rest of it
-	@PAWSKIND_PROVIDER=podman go test -count=1 -timeout 75m -v -skip '$(SLOW_TESTS)' ./test/e2e
+	@PAWSKIND_PROVIDER=podman go test -count=1 -timeout 75m -v -short ./test/e2e
 
 .PHONY: test-leaks
 test-leaks: images node-image ## Run end-to-end tests, then check unused rights and leaked secrets
 	@hack/host/tools.sh
-	@PAWSKIND_E2E_JUDGED=1 go test -count=1 -timeout 60m -v -skip '$(LONGEST_TESTS)|InterruptedStart|TC018|TC02[45]' ./test/e2e
+	@PAWSKIND_E2E_JUDGED=1 go test -count=1 -timeout 60m -v -skip 'TC018|TC02[45]' ./test/e2e
 
 .PHONY: test-images
 test-images: host build ## Build apps in every language, and every image twice with the same result

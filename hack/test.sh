@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs all tests: static checks, unit tests, API tests with a real API server, and end-to-end tests
-# on a real cluster with a real browser. It runs staticcheck, but not make lint and make verify-generated. Usage:
-# make test, which sets SLOW_TESTS to the tests to skip.
+# on a real cluster with a real browser. It runs staticcheck, but not make lint and make verify-generated.
+# Usage: make test
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -30,25 +30,22 @@ ensure_nft
 ensure_podman
 
 # Build them first: unit tests that need them are skipped without, and building takes longer than the tests' timeouts.
+# Installing packages leaves a core to the compiler of the node's programs.
 step "images"
-make --no-print-directory images node-image
+make --no-print-directory --jobs=2 images node-image
 
 # Use the project's own pipeline. The end-to-end tests run the rest of it.
 step "static checks and unit tests"
 bin/pawskind ci --job unit
 
-step "API tests"
-KUBEBUILDER_ASSETS=$(go run ./hack/nodeimage -assets)
-export KUBEBUILDER_ASSETS
-go test -vet=off ./test/api/... # lint has run vet
-
 # These need no cluster. While the end-to-end tests wait, they are checked and compiled.
-export OTHER_TESTS="./test/docs/... ./test/parity/... ./test/leak/... ./test/rights/... ./test/supply/... ./test/ci/...
-  ./test/migrations/... ./test/dashboard/..."
+export OTHER_TESTS="./test/api/... ./test/migrations/... ./test/dashboard/... ./test/docs/... ./test/parity/...
+  ./test/leak/... ./test/rights/... ./test/supply/... ./test/ci/..."
 beside() {
   go tool -modfile=hack/tools/go.mod staticcheck ./...
   # shellcheck disable=SC2086 # a list
   go test -vet=off -run '^$' $OTHER_TESTS >/dev/null
+  go -C test/chart test -vet=off -run '^$' ./... >/dev/null
 }
 log=$(mktemp)
 export -f beside
@@ -61,17 +58,19 @@ trap 'trap - INT TERM; rm -f "$log" "$results"; kill -- "-$job" 0' INT TERM
 
 step "end-to-end tests"
 status=0
-go test -vet=off -count=1 -timeout 75m -v -skip "$SLOW_TESTS" ./test/e2e/... | tee "$results" || status=$?
+go test -vet=off -count=1 -timeout 75m -v -short ./test/e2e/... | tee "$results" || status=$? # lint has run vet
 
 step "staticcheck"
 wait "$job" || status=1
 cat "$log"
 rm -f "$log"
 
-step "documents, supply chain, dashboard and chart"
+step "API, migrations, dashboard, documents, supply chain and chart"
+KUBEBUILDER_ASSETS=$(go run ./hack/nodeimage -assets)
+export KUBEBUILDER_ASSETS
 # shellcheck disable=SC2086 # a list
 go test -vet=off $OTHER_TESTS || status=1
-(cd test/chart && go test ./...) || status=1 # the chart and kustomize have the same output
+go -C test/chart test -vet=off ./... || status=1 # the chart and kustomize have the same output
 
 if [ "$status" != 0 ]; then
   step "failed end-to-end tests"

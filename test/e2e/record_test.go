@@ -8,18 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"testing"
 	"time"
 
 	"github.com/paws360/pawskind/test/leak"
 )
-
-func skipUnlessRecording(t *testing.T) {
-	t.Helper()
-	if !recording() {
-		t.Skip("checks the whole run: use make test-leaks")
-	}
-}
 
 // record has data of the whole run that would otherwise be lost: the output of commands, the
 // arguments of every process, and each value that a secret had.

@@ -1,0 +1,70 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// NFR-MAINT-002: dumps of all databases, which are checked, survive an interrupted restore, and are put back while the
+// stack runs.
+func TestBackup_IsRestoredIntoTheRunningStack(t *testing.T) {
+	in(t, alone)
+	write := func(statement string) {
+		_, err := database(t).Exec(t.Context(), statement)
+		require.NoError(t, err)
+	}
+	count := func(table string) (rows int) {
+		require.NoError(t, database(t).QueryRow(t.Context(), "SELECT count(*) FROM "+table).Scan(&rows))
+		return rows
+	}
+	write("CREATE TABLE notes AS SELECT generate_series(1, 1000) AS n")
+	require.NoError(t, cache(t).Set(t.Context(), "note", "saved", 0).Err())
+	ok(t, "etcdctl", "--", "put", "/app/note", "saved")
+	out := ok(t, "backup", "saved", "--verify").stdout
+	for _, line := range []string{
+		"Backup created: .local/backups/saved/", "- postgres.dump (PostgreSQL pg_dump): ",
+		"- etcd.snapshot (etcdctl snapshot save): 1 keys", "- redis.rdb (Redis BGSAVE): ", "all rows and keys are there",
+	} {
+		require.Contains(t, out, line)
+	}
+
+	write("DELETE FROM notes WHERE n > 10")
+	write("CREATE TABLE later (n int)")
+	require.NoError(t, cache(t).Set(t.Context(), "note", "changed", 0).Err())
+	ok(t, "etcdctl", "--", "put", "/app/later", "x")
+	require.Equal(t, 130, endAt(t, os.Interrupt, "Reading postgres.dump", "restore", "saved", "--yes"))
+	require.Equal(t, 10, count("notes"), "an interrupted restore changes nothing")
+
+	out = ok(t, "restore", ".local/backups/latest", "--yes").stdout
+	require.Contains(t, out, "Restored from backup saved\n")
+	require.Contains(t, out, "etcd: 1 keys restored\n")
+	require.Equal(t, 1000, count("notes"))
+	value, err := cache(t).Get(t.Context(), "note").Result()
+	require.NoError(t, err)
+	require.Equal(t, "saved", value)
+	require.Equal(t, "/app/note\nsaved\n", ok(t, "etcdctl", "--", "get", "--prefix", "/app/").stdout)
+	require.NotEqual(t, 0, pawskind(t, "psql", "--", "-c", "SELECT * FROM later").code)
+
+	// The dump of a database that pawskind does not run has other owners.
+	dump := filepath.Join(home, "customers.sql")
+	require.NoError(t, os.WriteFile(dump, []byte(strings.Join([]string{
+		"CREATE TABLE public.customers (id integer);", "ALTER TABLE public.customers OWNER TO somebody;",
+		"COPY public.customers (id) FROM stdin;", "1", "2", `\.`, "",
+	}, "\n")), 0o600))
+	require.Contains(t, ok(t, "restore", dump, "--yes").stdout, "PostgreSQL: 2 rows restored\n")
+	write("INSERT INTO customers VALUES (3)")
+	require.Equal(t, 3, count("customers"))
+
+	ok(t, "restore", "saved", "--yes")
+	write("DROP TABLE notes")
+	ok(t, "etcdctl", "--", "del", "/app/note")
+	for line := range strings.Lines(ok(t, "snapshot", "list").stdout) {
+		if name, _, _ := strings.Cut(line, " "); strings.HasPrefix(name, "before-restore-") {
+			ok(t, "snapshot", "delete", name)
+		}
+	}
+}

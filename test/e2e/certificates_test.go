@@ -1,0 +1,138 @@
+package e2e
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/stretchr/testify/require"
+)
+
+// servedSerial returns the serial number of the certificate that the PostgreSQL leader uses.
+func servedSerial(t *testing.T) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+	defer cancel()
+	conn, err := pgx.Connect(ctx, databaseURL(t))
+	require.NoError(t, err)
+	defer func() { _ = conn.Close(ctx) }()
+	secured, isTLS := conn.PgConn().Conn().(*tls.Conn)
+	require.True(t, isTLS)
+	return secured.ConnectionState().PeerCertificates[0].SerialNumber.String()
+}
+
+// Running members load renewed certificates.
+func TestCertificatesAreRenewedWithoutARestart(t *testing.T) {
+	slowest(t)
+	in(t, alone)
+	before, pods := servedSerial(t), podIDs(t)
+	ok(t, "certs", "renew", "--yes")
+	eventually(t, 3*time.Minute, "PostgreSQL shows the new certificate", func() bool { return servedSerial(t) != before })
+	healthy(t, time.Minute)
+	require.Equal(t, pods, podIDs(t))
+	ok(t, "switchover", "--yes") // uses Patroni's REST API, etcd and new replication connections
+	healthy(t, time.Minute)
+}
+
+// visitor requests a page of the backend repeatedly. It counts failed requests, and keeps the error
+// if a retry failed, too.
+type visitor struct {
+	mu                sync.Mutex
+	requests, retries int
+	failed            string
+	done              sync.WaitGroup
+	stop              context.CancelFunc
+}
+
+func visit(t *testing.T) *visitor {
+	ctx, stop := context.WithCancel(t.Context())
+	v := &visitor{stop: stop}
+	client := &http.Client{Timeout: 3 * time.Second}
+	ask := func() error {
+		response, err := client.Get(fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort))
+		if err != nil {
+			return err
+		}
+		defer func() { _ = response.Body.Close() }()
+		if response.StatusCode != http.StatusOK {
+			return fmt.Errorf("answer %s", response.Status)
+		}
+		return nil
+	}
+	v.done.Go(func() {
+		for ctx.Err() == nil {
+			err := ask()
+			v.mu.Lock()
+			if v.requests++; err != nil {
+				v.retries++
+				if err := ask(); err != nil {
+					v.failed = err.Error()
+				}
+			}
+			v.mu.Unlock()
+			time.Sleep(100 * time.Millisecond)
+		}
+	})
+	return v
+}
+
+func (v *visitor) end() (requests, retries int, failed string) {
+	v.stop()
+	v.done.Wait()
+	return v.requests, v.retries, v.failed
+}
+
+// The CA is rotated while clients connect. No request fails, the apps trust the new CA, and
+// certificates of the old CA are no longer in use.
+func TestTheCAIsRotatedUnderClients(t *testing.T) {
+	slowest(t)
+	in(t, alone)
+	authority := func() *x509.CertPool {
+		content, err := os.ReadFile(filepath.Join(home, ".local/ca.crt"))
+		require.NoError(t, err)
+		pool := x509.NewCertPool()
+		require.True(t, pool.AppendCertsFromPEM(content))
+		return pool
+	}
+	trusted := func(pool *x509.CertPool) error {
+		config, err := pgx.ParseConfig(databaseURL(t))
+		require.NoError(t, err)
+		config.TLSConfig, config.Fallbacks = &tls.Config{RootCAs: pool, ServerName: "patroni-leader"}, nil
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		defer cancel()
+		conn, err := pgx.ConnectConfig(ctx, config)
+		if err == nil {
+			_ = conn.Close(ctx)
+		}
+		return err
+	}
+	ok(t, "certs", "ca")
+	old, pods := authority(), podIDs(t)
+	require.NoError(t, trusted(old))
+	visitors := visit(t)
+	ok(t, "certs", "rotate-ca", "--yes")
+	requests, retries, failed := visitors.end()
+	t.Logf("%d requests, %d retried", requests, retries)
+	require.Empty(t, failed, "a retry failed")
+	require.Greater(t, requests, 500)
+	healthy(t, 3*time.Minute)
+	require.NoError(t, trusted(authority()))
+	require.ErrorContains(t, trusted(old), "certificate signed by unknown authority")
+	for name := range podIDs(t) {
+		if strings.HasPrefix(name, "backend") {
+			require.NotContains(t, pods, name, "the backend must restart with the new CA")
+		}
+	}
+	ok(t, "switchover", "--yes") // uses Patroni's REST API, etcd and new replication connections
+	healthy(t, time.Minute)
+	require.Contains(t, fetch(t, backendPort, "/actuator/health"), `"UP"`)
+}

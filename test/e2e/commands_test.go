@@ -1,0 +1,116 @@
+package e2e
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/util/wait"
+)
+
+// startPawskind starts a command without waiting for it.
+func startPawskind(t *testing.T, args ...string) *exec.Cmd {
+	t.Helper()
+	c := exec.CommandContext(t.Context(), filepath.Join(checkout, "bin/pawskind"), args...)
+	c.Dir, c.Env = home, os.Environ()
+	require.NoError(t, c.Start())
+	return c
+}
+
+// endAt sends a signal to a command when it prints a text, and returns its exit status.
+func endAt(t *testing.T, signal os.Signal, text string, arguments ...string) int {
+	t.Helper()
+	command := exec.CommandContext(t.Context(), filepath.Join(checkout, "bin/pawskind"), arguments...)
+	command.Dir = home
+	stderr, err := command.StderrPipe()
+	require.NoError(t, err)
+	require.NoError(t, command.Start())
+	seen := false
+	for lines := bufio.NewScanner(stderr); lines.Scan(); {
+		if !seen && strings.Contains(lines.Text(), text) {
+			seen = true
+			require.NoError(t, command.Process.Signal(signal))
+		}
+	}
+	_ = command.Wait()
+	require.True(t, seen, "%v never prints %q", arguments, text)
+	return command.ProcessState.ExitCode()
+}
+
+// result is the result of a command.
+type result struct {
+	code           int
+	stdout, stderr string
+	took           time.Duration
+}
+
+// all returns everything that the command printed.
+func (r result) all() string { return r.stdout + r.stderr }
+
+// pawskind runs the program in the tests' project.
+func pawskind(t *testing.T, args ...string) result {
+	t.Helper()
+	return command(t, home, nil, filepath.Join(checkout, "bin/pawskind"), args...)
+}
+
+func command(t *testing.T, folder string, env []string, name string, args ...string) result {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	defer cancel()
+	c := exec.CommandContext(ctx, name, args...)
+	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) } // lets the command clean up
+	c.WaitDelay = time.Minute
+	c.Dir, c.Env = folder, append(os.Environ(), env...)
+	var stdout, stderr bytes.Buffer
+	c.Stdout, c.Stderr = &stdout, &stderr
+	start := time.Now()
+	err := c.Run()
+	r := result{stdout: stdout.String(), stderr: stderr.String(), took: time.Since(start)}
+	r.code = c.ProcessState.ExitCode()
+	recorded.output(filepath.Base(name), args, r.all())
+	if err != nil && c.ProcessState == nil {
+		t.Fatalf("running %s: %v", name, err)
+	}
+	t.Logf("%s %s: exit %d after %.1fs", filepath.Base(name), strings.Join(args, " "), r.code, r.took.Seconds())
+	return r
+}
+
+// ok runs pawskind and requires exit status 0.
+func ok(t *testing.T, args ...string) result {
+	t.Helper()
+	r := pawskind(t, args...)
+	require.Zero(t, r.code, "pawskind %v:\n%s", args, r.all())
+	return r
+}
+
+// eventually polls a condition until it is true, with a timeout.
+func eventually(t *testing.T, within time.Duration, what string, check func() bool) {
+	t.Helper()
+	require.True(t, becomes(t, within, check), "not within %s: %s", within, what)
+}
+
+// becomes reports whether a condition becomes true in time. Unlike testify's Eventually, it checks in the test's own
+// goroutine: a check that fails after the end of its test would end the tests after it, too.
+func becomes(t *testing.T, within time.Duration, check func() bool) bool {
+	t.Helper()
+	return wait.PollUntilContextTimeout(t.Context(), 300*time.Millisecond, within, true,
+		func(context.Context) (bool, error) { return check(), nil }) == nil
+}
+
+// keep saves a file for a person to review, if PAWSKIND_E2E_PICTURES names a folder.
+func keep(t *testing.T, name string, content []byte) {
+	t.Helper()
+	folder := os.Getenv("PAWSKIND_E2E_PICTURES")
+	if folder == "" {
+		return
+	}
+	require.NoError(t, os.MkdirAll(folder, 0o755))
+	require.NoError(t, os.WriteFile(filepath.Join(folder, name), content, 0o644))
+}

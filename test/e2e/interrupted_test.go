@@ -1,0 +1,75 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// A command that ends halfway, by Ctrl-C or killed, leaves the data from before or the new data, the same in all
+// databases. The next start works, and the data from before is still there.
+func TestInterruptedCommands_LeaveOneState(t *testing.T) {
+	slowest(t)
+	in(t, alone)
+	write := func(state string) {
+		t.Helper()
+		_, err := database(t).Exec(t.Context(),
+			fmt.Sprintf("DROP TABLE IF EXISTS state; CREATE TABLE state AS SELECT '%s' AS name", state))
+		require.NoError(t, err)
+		require.NoError(t, cache(t).Set(t.Context(), "state", state, 0).Err())
+		ok(t, "etcdctl", "--", "put", "/app/state", state)
+	}
+	read := func() (state string) {
+		t.Helper()
+		require.NoError(t, database(t).QueryRow(t.Context(), "SELECT name FROM state").Scan(&state))
+		cached, err := cache(t).Get(t.Context(), "state").Result()
+		require.NoError(t, err)
+		require.Equal(t, state, cached)
+		require.Equal(t, "/app/state\n"+state+"\n", ok(t, "etcdctl", "--", "get", "/app/state").stdout)
+		return state
+	}
+	replaced := func() string {
+		return regexp.MustCompile(`before-restore\S+`).FindString(ok(t, "snapshot", "list").stdout)
+	}
+	write("old")
+	ok(t, "snapshot", "save", "saved")
+	ok(t, "backup", "dumped")
+	for _, point := range []struct{ text, command string }{
+		{"Copying the databases", "snapshot save other"},
+		{"Copying the databases", "backup other"},
+		{"Writing postgres.dump", "backup other"},
+		{"Writing redis.rdb", "backup other"},
+		{"Saving the present data", "restore dumped"},
+		{"Reading redis.rdb", "restore dumped"},
+		{"Replacing the data", "restore dumped"},
+		{"Copying the snapshot", "snapshot restore saved"},
+		{"Exchanging the data", "snapshot restore saved"},
+		{"Applying the environment", "snapshot restore saved"},
+		{"Waiting until the databases accept writes", "resume"},
+	} {
+		for _, signal := range []os.Signal{os.Interrupt, syscall.SIGKILL} {
+			t.Run(fmt.Sprintf("%s at %s, %s", point.command, point.text, signal), func(t *testing.T) {
+				write("new")
+				if point.command == "resume" {
+					ok(t, "pause")
+				}
+				t.Logf("exit %d", endAt(t, signal, point.text, strings.Fields(point.command+" --yes")...))
+				ok(t, "up")
+				if read() == "old" {
+					ok(t, "snapshot", "restore", replaced(), "--yes")
+				}
+				require.Equal(t, "new", read())
+				for name := replaced(); name != ""; name = replaced() {
+					ok(t, "snapshot", "delete", name)
+				}
+			})
+		}
+	}
+	ok(t, "snapshot", "delete", "saved")
+	ok(t, "etcdctl", "--", "del", "/app/state")
+}

@@ -1,0 +1,91 @@
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// After a restart of the node, a DNS name may point to an address that another pod has now, and a
+// Sentinel keeps the server that it found there. Here the names of two replicas are mixed up, so
+// the Sentinels would promote the wrong one.
+func TestSentinels_CorrectMixedUpReplicas(t *testing.T) {
+	in(t, alone)
+	master := statusField(t, "redisMaster")
+	replicas := slices.DeleteFunc([]string{"redis-1", "redis-2", "redis-3"},
+		func(name string) bool { return name == master })
+	reached, named := replicas[0], replicas[1]
+
+	restore := overrideDNS(t, named+".redis.paws360.svc.cluster.local", reached)
+	defer restore()
+	onNode(t, "pkill", "-9", "redis-sentinel")
+	eventually(t, time.Minute, "health reports all three Sentinels", func() bool {
+		return strings.Count(pawskind(t, "health").all(), "is connected to "+reached+" instead of "+named) >= 3
+	})
+	restore()
+	healthy(t, time.Minute)
+	for _, sentinel := range []string{"sentinel-1", "sentinel-2", "sentinel-3"} {
+		known := inPod(t, sentinel, "member", "redis", "cli", "-p", "26379", "sentinel", "replicas", "mymaster")
+		for _, replica := range replicas {
+			_, runID, _ := strings.Cut(inPod(t, replica, "member", "redis", "cli", "info", "server"), "run_id:")
+			require.Regexp(t, `(?s)ip\s+`+replica+`\.\S+\s.*?runid\s+`+runID[:40], known, "%s reached %s", sentinel, replica)
+		}
+	}
+}
+
+// overrideDNS lets a host name point to another pod, until the returned function is called.
+func overrideDNS(t *testing.T, host, pod string) (restore func()) {
+	t.Helper()
+	corefile := kubectl(t, "-n", "kube-system", "get", "configmap", "coredns", "-o", "jsonpath={.data.Corefile}")
+	address := kubectl(t, "-n", "paws360", "get", "pod", pod, "-o", "jsonpath={.status.podIP}")
+	serve := func(file string) error {
+		patch, err := json.Marshal(map[string]any{"data": map[string]string{"Corefile": file}})
+		if err != nil {
+			return err
+		}
+		for _, args := range [][]string{
+			{"patch", "configmap", "coredns", "--type=merge", "-p", string(patch)},
+			{"rollout", "restart", "deployment/coredns"},
+			{"rollout", "status", "deployment/coredns", "--timeout=1m"},
+		} {
+			if out, err := tryKubectl(t, append([]string{"-n", "kube-system"}, args...)...); err != nil {
+				return fmt.Errorf("%v: %w: %s", args[:2], err, out)
+			}
+		}
+		return nil
+	}
+	wrong := fmt.Sprintf("    hosts {\n        %s %s\n        ttl 1\n        fallthrough\n    }\n    ready\n", address,
+		host)
+	require.NoError(t, serve(strings.Replace(corefile, "    ready\n", wrong, 1)))
+	return func() {
+		t.Helper()
+		if corefile != "" {
+			require.NoError(t, serve(corefile))
+			corefile = ""
+		}
+	}
+}
+
+// The operator repairs a replica that follows another replica and that no Sentinel knows.
+func TestStrayRedisReplica_FollowsMasterAgain(t *testing.T) {
+	in(t, alone)
+	master := statusField(t, "redisMaster")
+	replicas := slices.DeleteFunc([]string{"redis-1", "redis-2", "redis-3"},
+		func(name string) bool { return name == master })
+	follows := func(name string) string {
+		return inPod(t, replicas[0], "bash", "-c",
+			`exec member redis cli -h "$1" info replication | sed -n 's/^master_host://p'`, "bash", name+".redis")
+	}
+	inPod(t, replicas[0], "member", "redis", "cli", "replicaof", replicas[1]+".redis.paws360.svc", "6379")
+	for _, sentinel := range []string{"sentinel-1", "sentinel-2", "sentinel-3"} {
+		inPod(t, sentinel, "member", "redis", "cli", "-p", "26379", "sentinel", "reset", "mymaster")
+	}
+	eventually(t, time.Minute, "it follows the master",
+		func() bool { return strings.HasPrefix(follows(replicas[0]), master+".") })
+	healthy(t, time.Minute)
+}

@@ -1,0 +1,144 @@
+package e2e
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// A paused stack continues where it was, and a failover works again soon after.
+func TestPause_ContinuesWhereItWas(t *testing.T) {
+	in(t, alone)
+	conn := database(t)
+	leader := ok(t, "status", "-o", "json").stdout
+	ok(t, "pause")
+	paused := pawskind(t, "health")
+	require.Equal(t, 4, paused.code, paused.all())
+	require.Contains(t, paused.stderr, "is paused | Run pawskind resume")
+	require.Contains(t, ok(t, "status").stdout, "is paused")
+
+	var resumed struct{ WritesSeconds, FailoverSeconds float64 }
+	require.NoError(t, json.Unmarshal([]byte(ok(t, "resume", "-o", "json").stdout), &resumed))
+	t.Logf("writes after %.1f s, a failover after %.1f s", resumed.WritesSeconds, resumed.FailoverSeconds)
+	require.Less(t, resumed.WritesSeconds, 10.0, "1.5 s on an idle machine")
+	require.Less(t, resumed.FailoverSeconds, 25.0, "Sentinels wait for 30 s by default")
+	_, err := conn.Exec(t.Context(), "SELECT 1")
+	require.NoError(t, err, "connections stay")
+	var before, after struct{ Leader, RedisMaster string }
+	require.NoError(t, json.Unmarshal([]byte(leader), &before))
+	require.NoError(t, json.Unmarshal([]byte(ok(t, "status", "-o", "json").stdout), &after))
+	require.Equal(t, before, after, "nothing failed over")
+}
+
+// Commands refuse a cluster with the same name that belongs to another project.
+func TestAnotherProjectsClusterIsLeftAlone(t *testing.T) {
+	in(t, reads)
+	other := t.TempDir()
+	environment := []string{"PAWSKIND_NAME=" + clusterName}
+	program := filepath.Join(checkout, "bin/pawskind")
+	require.Zero(t, command(t, other, environment, program, "secrets", "gen").code)
+	for _, words := range [][]string{
+		{"secrets", "rotate", "JWT_SECRET", "--yes"}, {"stop"}, {"down", "--yes"},
+		{"reset", "--confirm", "yes-delete-all-data"},
+	} {
+		r := command(t, other, environment, program, words...)
+		require.NotZero(t, r.code, r.all())
+		require.Contains(t, r.all(), "belongs to another project", "%v", words)
+	}
+	healthy(t, time.Minute)
+}
+
+const testValue = "kept-over-restarts"
+
+func writeTestData(t *testing.T) {
+	t.Helper()
+	const statements = `CREATE TABLE IF NOT EXISTS marks (mark text PRIMARY KEY);
+	INSERT INTO marks VALUES ('` + testValue + `') ON CONFLICT DO NOTHING`
+	_, err := database(t).Exec(t.Context(), statements)
+	require.NoError(t, err)
+	require.NoError(t, cache(t).Set(t.Context(), testValue, testValue, 0).Err())
+	inPod(t, "etcd-1", "etcdctl", "put", "/"+testValue, testValue)
+}
+
+func requireTestData(t *testing.T) {
+	t.Helper()
+	var found string
+	require.NoError(t, database(t).QueryRow(t.Context(), "SELECT mark FROM marks").Scan(&found))
+	require.Equal(t, testValue, found)
+	kept, err := cache(t).Get(t.Context(), testValue).Result()
+	require.NoError(t, err)
+	require.Equal(t, testValue, kept)
+	require.Contains(t, inPod(t, "etcd-1", "etcdctl", "get", "/"+testValue), testValue)
+}
+
+// TC-024: data survives stop and start, and the deletion of the cluster. Both also work while a
+// process is frozen, which normal signals cannot kill.
+func TestTC024DataPersistence(t *testing.T) {
+	in(t, ends)
+	writeTestData(t)
+	ok(t, "chaos", "freeze", "sentinel/3", "--yes", "--fault-name", "still")
+	ok(t, "stop")
+	require.Contains(t, pawskind(t, "health").all(), "ERR_CLUSTER_003")
+	require.Contains(t, ok(t, "up", "--yes").all(), "Undid active faults: still")
+	for _, member := range []string{"patroni-1", "patroni-2", "patroni-3"} {
+		log := kubectl(t, "-n", "paws360", "logs", "--previous", "--tail", "30", member)
+		require.Contains(t, log, "database system is shut down", "stop ended %s before its node", member)
+	}
+	requireTestData(t)
+	ok(t, "chaos", "freeze", "etcd/3", "--yes")
+	ok(t, "down", "--yes")
+	require.False(t, clusterExists(t))
+	require.Contains(t, pawskind(t, "health").all(), "ERR_CLUSTER_002")
+	ok(t, "up", "--yes")
+	requireTestData(t)
+}
+
+// FR-020: the stack becomes healthy again after a restart of the node, without any command.
+func TestNodeRestart(t *testing.T) {
+	slow(t)
+	in(t, ends)
+	writeTestData(t)
+	r := command(t, home, nil, engineName, "restart", node)
+	require.Zero(t, r.code, r.all())
+	healthy(t, 3*time.Minute)
+	requireTestData(t)
+}
+
+// TC-025: a reset needs its confirmation phrase and deletes everything.
+func TestTC025Reset(t *testing.T) {
+	in(t, ends)
+	writeTestData(t)
+	r := pawskind(t, "reset", "--yes")
+	require.Equal(t, 2, r.code, "without the phrase nothing is deleted:\n%s", r.all())
+	require.Contains(t, r.all(), "yes-delete-all-data")
+	requireTestData(t)
+
+	neighbour := stoppedNeighbour(t)
+	ok(t, "reset", "--confirm", "yes-delete-all-data")
+	require.False(t, clusterExists(t))
+	r = command(t, home, nil, engineName, "start", "--attach", neighbour)
+	require.Zero(t, r.code, "a stopped container of another project can still start:\n%s", r.all())
+	entries, err := os.ReadDir(filepath.Join(home, ".local/data"))
+	if err == nil {
+		require.Empty(t, entries, "no volume is left")
+	}
+}
+
+// stoppedNeighbour creates a stopped container on kind's network.
+func stoppedNeighbour(t *testing.T) string {
+	t.Helper()
+	const name = "pawskind-e2e-neighbour"
+	image := command(t, home, nil, engineName, "inspect", "--format", "{{.Config.Image}}", node)
+	require.Zero(t, image.code, image.all())
+	r := command(t, home, nil, engineName, "create", "--name", name, "--network", "kind", "--entrypoint", "true",
+		strings.TrimSpace(image.stdout))
+	require.Zero(t, r.code, r.all())
+	t.Cleanup(func() { _ = exec.Command(engineName, "rm", "--force", name).Run() })
+	return name
+}
