@@ -26,6 +26,9 @@ func copyFile(from, to string) error {
 	case info.Mode().Type()&^fs.ModeSymlink != 0:
 		return nil // git ignores sockets and pipes
 	}
+	if existing, err := os.Lstat(to); err == nil && os.SameFile(info, existing) {
+		return nil // both paths can lead to one file through a link to a folder: removing it would delete the original
+	}
 	if err := os.Remove(to); err != nil && !errors.Is(err, fs.ErrNotExist) { // it can be a link, or shared
 		return err
 	}

@@ -146,6 +146,28 @@ func TestTake_WorksIfAFileHasReplacedAFolder(t *testing.T) {
 	require.FileExists(t, s.Path("dir"))
 }
 
+// git still lists dir/staged. Through the link, the file and its copy have the same path.
+func TestTake_KeepsTheFilesBehindALinkThatReplacedAFolder(t *testing.T) {
+	repo, moved := repository(t), filepath.Join(t.TempDir(), "moved")
+	require.NoError(t, os.Rename(filepath.Join(repo, "dir"), moved))
+	require.NoError(t, os.Symlink(moved, filepath.Join(repo, "dir")))
+	s, err := Take(t.Context(), repo, filepath.Join(t.TempDir(), "snapshot"))
+	require.NoError(t, err)
+	require.NoError(t, s.Checkout(t.Context(), t.TempDir(), all))
+	content, err := os.ReadFile(filepath.Join(moved, "staged"))
+	require.NoError(t, err)
+	require.Equal(t, "new", string(content))
+}
+
+func TestCopy_KeepsAFolderThatIsItsOwnTarget(t *testing.T) {
+	folder := t.TempDir()
+	put(t, folder, "file", "text")
+	require.NoError(t, Copy(folder, folder))
+	content, err := os.ReadFile(filepath.Join(folder, "file"))
+	require.NoError(t, err)
+	require.Equal(t, "text", string(content))
+}
+
 func TestTake_LeavesNestedRepositoriesEmpty(t *testing.T) {
 	repo := repository(t)
 	put(t, repo, "nested/file", "text")
