@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -131,7 +132,7 @@ func (t cacheStep) save(context.Context) error {
 	if err == nil {
 		err = tree.Publish(t.folder(e.Key), t.in.CacheDir, func(part string) error { return t.write(part, e, found) })
 	}
-	if err != nil && readEntry(t.folder(e.Key)) == nil {
+	if err != nil && !errors.Is(err, os.ErrExist) && readEntry(t.folder(e.Key)) == nil {
 		return fmt.Errorf("save the cache: %w", err)
 	}
 	t.out.print("Saved the cache under the key %s", e.Key)
