@@ -1,5 +1,6 @@
 // Command vet runs the checks of 'go vet' on the packages that its arguments name. 'go vet' also reads all their
-// dependencies, which takes minutes on a new machine. It learns from them only which functions format texts or never return.
+// dependencies, which takes minutes on a new machine. It learns from them only which functions format texts or never
+// return.
 package main
 
 import (

@@ -24,7 +24,8 @@ func (c Copier) Share(ctx context.Context, store Store, folder string) (int64, e
 	const mounted = "/snapshots"
 	arguments := []string{
 		"run", "--rm", "--name=" + sharing(store), "--pull=never", "--network=none", "--user=0",
-		"--security-opt=label=disable", "--volume=" + store.Folder + ":" + mounted, "--entrypoint=bash", c.Image, "-c", shareScript, "share",
+		"--security-opt=label=disable", "--volume=" + store.Folder + ":" + mounted, "--entrypoint=bash", c.Image,
+		"-c", shareScript, "share",
 		Store{mounted}.Data(folder),
 	}
 	for _, one := range list {

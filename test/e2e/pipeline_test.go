@@ -203,8 +203,8 @@ func runsInContainers(t *testing.T, kind string) {
 		require.Zero(t, command(t, project, nil, "git", args...).code)
 	}
 	run := func(want string, cached bool) ci.Result {
-		result := pipelineRun(t, project, 1, "--provider", kind, "--runner", "container", "--image", "debian:trixie-slim", "--services",
-			"container")
+		result := pipelineRun(t, project, 1, "--provider", kind, "--runner", "container",
+			"--image", "debian:trixie-slim", "--services", "container")
 		inside := result.Jobs[0]
 		require.Equal(t, ci.Success, inside.Conclusion, "%s\n%s", inside.Reason, pipelineLog(t, result, inside))
 		require.Equal(t, want, inside.Outputs["answer"])

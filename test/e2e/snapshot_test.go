@@ -17,7 +17,8 @@ import (
 )
 
 // NFR-MAINT-002: a snapshot has all databases as they were at one instant, while clients wrote. Restoring it keeps the
-// present data, to which undo goes back. Equal data is stored once, but what members write later goes to their own files.
+// present data, to which undo goes back. Equal data is stored once, but what members write later goes to their own
+// files.
 func TestSnapshot_HasAllDatabasesAtOneInstant(t *testing.T) {
 	in(t, alone)
 	conn, redis := database(t), cache(t)

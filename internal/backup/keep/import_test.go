@@ -63,7 +63,9 @@ func TestSizeOf_IsThatWithoutCompression(t *testing.T) {
 	_, err := out.Write(make([]byte, 1<<20))
 	require.NoError(t, err)
 	require.NoError(t, out.Close())
-	for want, content := range map[int64][]byte{1 << 20: compressed.Bytes(), 9: []byte("SELECT 1;"), 0: nil, 2: gzipStart} {
+	for want, content := range map[int64][]byte{
+		1 << 20: compressed.Bytes(), 9: []byte("SELECT 1;"), 0: nil, 2: gzipStart,
+	} {
 		path := filepath.Join(t.TempDir(), "dump")
 		require.NoError(t, os.WriteFile(path, content, 0o600))
 		file, err := os.Open(path)

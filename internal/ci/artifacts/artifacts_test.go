@@ -17,7 +17,8 @@ var start = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 func store(t *testing.T) *Store {
 	t.Helper()
-	return &Store{Root: filepath.Join(t.TempDir(), "[my] runs"), Retention: 7 * day, Now: func() time.Time { return start }}
+	root := filepath.Join(t.TempDir(), "[my] runs")
+	return &Store{Root: root, Retention: 7 * day, Now: func() time.Time { return start }}
 }
 
 func put(t *testing.T, r *Run, name, content string) {

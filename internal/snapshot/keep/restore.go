@@ -33,8 +33,8 @@ func (k Keeper) CheckRestore(one snapshot.Snapshot, env *v1alpha1.PawsEnvironmen
 
 // Replace exchanges the present data and a copy of a snapshot: while the apps run on, if the cluster fits, or else
 // without a cluster. With move, it takes the snapshot itself, which is faster, unless the user has saved it: that one
-// stays, and others can share its files. It returns the name of the snapshot that has the present data now, if there was
-// any.
+// stays, and others can share its files. It returns the name of the snapshot that has the present data now, if there
+// was any.
 func (k Keeper) Replace(
 	ctx context.Context, one snapshot.Snapshot, env *v1alpha1.PawsEnvironment, move bool, p *progress.Progress,
 ) (kept string, err error) {
