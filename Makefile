@@ -280,9 +280,14 @@ test-upgrade: build ## Start the stack of each release, update it under load, an
 	@PAWSKIND_TEST_UPGRADE=1 go test -count=1 -timeout 120m -v ./test/upgrade
 
 .PHONY: test-release
-test-release: images node-image ## Publish a release to a local registry, and start a stack from it
+test-release: images node-image ## Publish a release to a local registry; start a stack from it, and from go install
 	@hack/host/tools.sh
 	@PAWSKIND_TEST_RELEASE=1 go test -count=1 -timeout 60m -v ./test/release
+
+.PHONY: test-arm64
+test-arm64: host build ## Build the images for arm64 and start their servers, under emulation on other processors
+	@hack/host/arm64.sh
+	@PAWSKIND_TEST_ARM64=1 go test -count=1 -timeout 60m -v -run RunOnARM64 ./test/release
 
 .PHONY: test-cluster
 test-cluster: images node-image ## Install the chart on a cluster of three nodes, and let nodes leave under load

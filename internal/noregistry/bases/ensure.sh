@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Ensures that the engine has debian:<suite>-slim. If it is missing, the script pulls it, or else
 # builds it from Debian's packages. PAWSKIND_OFFLINE=1 skips the pull.
-# Usage: [ENGINE=docker|podman] ensure.sh trixie|bookworm|forky
+# With arm64, it is arm64v8/debian:<suite>-slim, whose programs this machine must be able to run.
+# Usage: [ENGINE=docker|podman] ensure.sh trixie|bookworm|forky [arm64]
 set -euo pipefail
 
 suite=${1:?usage: ensure.sh trixie|bookworm|forky}
@@ -9,6 +10,10 @@ engine=${ENGINE:-docker}
 ref="docker.io/library/debian:$suite-slim"
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/pawskind/base"
 archive="$cache/$suite-slim.tar"
+architecture=${2:-}
+if [ "$architecture" = arm64 ]; then
+  ref="docker.io/arm64v8/debian:$suite-slim" archive="$cache/$suite-slim-arm64.tar"
+fi
 
 fail() { # code exit what remedy
   printf '[IMAGE] %s: %s | %s\n' "$1" "$3" "$4" >&2
@@ -32,6 +37,7 @@ install_mmdebstrap() {
 make_archive() {
   local work layer merged=()
   install_mmdebstrap
+  architecture=${architecture:-$(dpkg --print-architecture)}
   mkdir -p "$cache"
   work=$(mktemp -d "$cache/.$suite-XXXXXX")
   # shellcheck disable=SC2064 # expand it now
@@ -47,6 +53,7 @@ make_archive() {
   fi
   # shellcheck disable=SC2016 # mmdebstrap's own shell expands it
   SOURCE_DATE_EPOCH=1767225600 mmdebstrap --variant=minbase --skip=output/dev "${merged[@]}" \
+    --architectures="$architecture" \
     --aptopt='Acquire::Retries "3"' --aptopt='APT::Install-Recommends "false"' \
     --dpkgopt='force-unsafe-io' --dpkgopt='path-exclude=/usr/share/man/*' \
     --dpkgopt='path-exclude=/usr/share/locale/*' \
@@ -60,7 +67,7 @@ make_archive() {
   tar --delete -f "$work/layer.tar" ./var/lib/apt/lists/lock ./var/lib/apt/lists/partial
   layer=$(sha256sum "$work/layer.tar" | cut -d' ' -f1)
   cat >"$work/config.json" <<JSON
-{"architecture":"$(dpkg --print-architecture)","os":"linux","created":"2026-01-01T00:00:00Z",\
+{"architecture":"$architecture","os":"linux","created":"2026-01-01T00:00:00Z",\
 "config":{"Cmd":["bash"],"Env":["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]},\
 "rootfs":{"type":"layers","diff_ids":["sha256:$layer"]},\
 "history":[{"created":"2026-01-01T00:00:00Z","created_by":"mmdebstrap $suite"}]}
@@ -73,6 +80,7 @@ JSON
 }
 
 "$engine" image inspect "$ref" >/dev/null 2>&1 && exit 0
-[ "${PAWSKIND_OFFLINE:-}" != 1 ] && timeout 60 "$engine" pull -q "$ref" >/dev/null 2>&1 && exit 0
+[ "${PAWSKIND_OFFLINE:-}" != 1 ] &&
+  timeout 60 "$engine" pull -q ${architecture:+"--platform=linux/$architecture"} "$ref" >/dev/null 2>&1 && exit 0
 [ -s "$archive" ] || make_archive
 "$engine" load -q -i "$archive" >/dev/null
