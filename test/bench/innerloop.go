@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -126,7 +125,7 @@ func (b *bench) printPercentiles() {
 // dailyCommands measures a rebuild, a migration, and a database for a test.
 func (b *bench) dailyCommands() error {
 	editor := devloop.Editor{Project: b.home}
-	if err := errors.Join(editor.SaveJavaClass(), editor.AddMigration()); err != nil {
+	if err := editor.AddMigration(); err != nil {
 		return err
 	}
 	for _, c := range []struct {
@@ -136,13 +135,22 @@ func (b *bench) dailyCommands() error {
 		{"pawskind migrate, on all members", []string{"migrate"}},
 		{"pawskind db run, with a new template", []string{"db", "run", "--", "true"}},
 		{"pawskind db run", []string{"db", "run", "--", "true"}},
-		{"pawskind rebuild backend", []string{"rebuild", "backend"}},
 	} {
 		_, took, err := b.timed(c.args...)
 		if err != nil {
 			return err
 		}
 		b.results.add(c.name, "s", took.Seconds())
+	}
+	for range 3 {
+		if err := editor.SaveJavaClass(); err != nil {
+			return err
+		}
+		_, took, err := b.timed("rebuild", "backend")
+		if err != nil {
+			return err
+		}
+		b.results.add("pawskind rebuild backend", "s", took.Seconds())
 	}
 	return nil
 }
