@@ -44,8 +44,9 @@ export OTHER_TESTS="./test/api/... ./test/migrations/... ./test/dashboard/... ./
 beside() {
   go tool -modfile=hack/tools/go.mod staticcheck ./...
   # shellcheck disable=SC2086 # a list
-  go test -vet=off -run '^$' $OTHER_TESTS >/dev/null
-  go -C test/chart test -vet=off -run '^$' ./... >/dev/null
+  go test -vet=off -c -o /dev/null $OTHER_TESTS >/dev/null
+  go -C test/chart test -vet=off -c -o /dev/null ./...
+  command -v helm >/dev/null || go tool -modfile=hack/release/go.mod -n helm >/dev/null # test/parity runs it
 }
 log=$(mktemp)
 export -f beside
@@ -61,7 +62,7 @@ status=0
 go test -vet=off -count=1 -timeout 75m -v -short ./test/e2e/... | tee "$results" || status=$? # lint has run vet
 
 step "staticcheck"
-wait "$job" || status=1
+wait "$job" || { status=1 && echo "staticcheck or the compiler failed:"; }
 cat "$log"
 rm -f "$log"
 
