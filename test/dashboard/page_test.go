@@ -200,6 +200,27 @@ func TestPage_ShowsTheFailoverAgain(t *testing.T) {
 	}
 }
 
+// On a busy machine, the slider can be moved before the page has run what follows its first paint.
+func TestPage_KeepsAnEarlyMoveOfTheSlider(t *testing.T) {
+	_, link := serve(t, dashboardtest.Environment("frontend", "backend"))
+	b := openBrowser(t, light)
+	b.do(chromedp.Navigate(link))
+	b.await("document.querySelector('.band')")
+	b.do(chromedp.Navigate(origin(link) + "/logs"))
+	b.await("document.querySelector('[role=option]')")
+	_ = evaluate[any](b, `(() => {
+		new MutationObserver((_, observer) => {
+			const slider = document.querySelector('.axis input')
+			if (!slider) return
+			observer.disconnect()
+			slider.value = slider.max - 60
+			slider.dispatchEvent(new Event('input', { bubbles: true }))
+		}).observe(document.body, { childList: true, subtree: true })
+		;[...document.querySelectorAll('a')].find((a) => a.innerText == 'Overview').click()
+	})()`)
+	b.await("location.search.includes('at=')")
+}
+
 // The text of apps is never markup, and only the lines that can be seen are elements.
 func TestPage_ShowsManyLinesAsText(t *testing.T) {
 	_, link := serve(t, dashboardtest.Environment("frontend", "backend"))

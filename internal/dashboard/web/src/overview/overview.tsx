@@ -1,5 +1,5 @@
 import './overview.css'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Component, History, Mark, Resources, State } from '../types'
 import { useFetch } from '../api'
 import { choose, useAddress } from '../address'
@@ -114,7 +114,8 @@ function endOf(at: number, wanted: number, span: number, now: number): number {
 /** useMoment returns the chosen moment; 0 is now. The slider moves faster than browsers let the address change. */
 function useMoment(inAddress: string): [number, (time: number, end?: number) => void] {
   const [chosen, setChosen] = useState<{ at: number; end?: number }>()
-  useEffect(() => setChosen(undefined), [inAddress])
+  // Not after the paint, where it would undo a move that came before.
+  useLayoutEffect(() => setChosen(undefined), [inAddress])
   useEffect(() => {
     if (!chosen) return undefined
     const write = () => {
