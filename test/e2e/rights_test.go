@@ -12,7 +12,7 @@ import (
 	"github.com/paws360/pawskind/test/rights"
 )
 
-// The operator and the agent have only the rights that they used in the tests before this one.
+// The operator and the agent have only the rights that they used in the earlier stages.
 func TestRightsAreThoseThatAreUsed(t *testing.T) {
 	in(t, audits)
 	granted := rightsOfCluster(t)

@@ -39,18 +39,8 @@ func TestScaling(t *testing.T) {
 	for n, size := range []struct{ etcd, postgres, redis int }{{5, 4, 4}, {3, 3, 3}} {
 		_, err := database(t).Exec(t.Context(), "INSERT INTO scaled VALUES ($1)", n)
 		require.NoError(t, err)
-		kubectl(
-			t,
-			"-n",
-			"paws360",
-			"patch",
-			"pawsenv",
-			"paws360",
-			"--type=merge",
-			"-p",
-			fmt.Sprintf(`{"spec":{"etcd":{"replicas":%d},"postgres":{"replicas":%d},"redis":{"replicas":%d}}}`, size.etcd,
-				size.postgres, size.redis),
-		)
+		patch(t, fmt.Sprintf(`{"spec":{"etcd":{"replicas":%d},"postgres":{"replicas":%d},"redis":{"replicas":%d}}}`,
+			size.etcd, size.postgres, size.redis))
 		for component, want := range map[string]int{"etcd": size.etcd, "postgres": size.postgres, "redis": size.redis} {
 			eventually(t, 3*time.Minute, fmt.Sprintf("%d pods of %s", want, component), func() bool {
 				out, _ := tryKubectl(t, "-n", "paws360", "get", "pods", "-l", "paws360.io/component="+component, "--no-headers")
@@ -72,18 +62,8 @@ func TestRollingChange(t *testing.T) {
 	in(t, alone)
 	leader := kubectl(t, "-n", "paws360", "get", "pawsenv", "paws360", "-o", "jsonpath={.status.leader}")
 	promotions, before := len(inspectPostgres(t).History), podIDs(t)
-	kubectl(
-		t,
-		"-n",
-		"paws360",
-		"patch",
-		"pawsenv",
-		"paws360",
-		"--type=merge",
-		"-p",
-		`{"spec":{"postgres":{"resources":{`+
-			`"limits":{"cpu":"1","memory":"1100Mi"},"requests":{"cpu":"100m","memory":"512Mi"}}}}}`,
-	)
+	patch(t, `{"spec":{"postgres":{"resources":{`+
+		`"limits":{"cpu":"1","memory":"1100Mi"},"requests":{"cpu":"100m","memory":"512Mi"}}}}}`)
 	eventually(t, 4*time.Minute, "every PostgreSQL pod is replaced", func() bool {
 		after := podIDs(t)
 		for _, name := range []string{"patroni-1", "patroni-2", "patroni-3"} {

@@ -207,8 +207,7 @@ exec redis-cli -e --no-auth-warning --user paws360 -h "$POD_NAME.redis" "${tls[@
 	}
 	switchTLS := func(on bool) {
 		t.Helper()
-		kubectl(t, "-n", "paws360", "patch", "pawsenv", "paws360", "--type=merge", "-p",
-			fmt.Sprintf(`{"spec":{"redis":{"tls":%t}}}`, on))
+		patch(t, fmt.Sprintf(`{"spec":{"redis":{"tls":%t}}}`, on))
 		eventually(t, 3*time.Minute, "Redis and the apps use the new setting", func() bool {
 			h, _ := report(t)
 			generation := kubectl(t, "-n", "paws360", "get", "pawsenv", "paws360", "-o", "jsonpath={.metadata.generation}")
