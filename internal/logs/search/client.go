@@ -47,8 +47,17 @@ func (c Client) newest(ctx context.Context, f Filter, start, end time.Time, limi
 	if err != nil || rows < fewRecords {
 		return found[max(0, len(found)-limit):], err
 	}
-	found, _, err = c.query(ctx, f, "", start, end, limit)
-	return found, err
+	found, err = enough(limit, func(rows int) ([]logs.Entry, int, error) { return c.query(ctx, f, "", start, end, rows) })
+	return found[max(0, len(found)-limit):], err
+}
+
+// enough asks for more and more rows, until they are all there are, or at least limit records without the duplicates.
+func enough(limit int, ask func(rows int) ([]logs.Entry, int, error)) ([]logs.Entry, error) {
+	for wanted := limit; ; wanted *= 2 {
+		if found, rows, err := ask(wanted); err != nil || len(found) >= limit || rows < wanted {
+			return found, err
+		}
+	}
 }
 
 // query returns the records between two times, sorted by time, and the number of rows, which can have duplicates. Zero
@@ -75,8 +84,7 @@ func (c Client) query(
 		return nil, 0, err
 	}
 	slices.SortStableFunc(found, func(a, b logs.Entry) int { return a.Time.Compare(b.Time) })
-	rows = len(found)
-	return slices.CompactFunc(found, twice), rows, nil
+	return once(found), len(found), nil
 }
 
 // Rows passes on each row that a query finds, as a JSON object.
@@ -103,9 +111,20 @@ func (c Client) Rows(ctx context.Context, parameters map[string]string, take fun
 	}
 }
 
-// twice reports whether two neighbours are the same record, which the collector may have sent twice.
-func twice(a, b logs.Entry) bool {
-	return a.Time.Equal(b.Time) && a.Pod == b.Pod && a.Message == b.Message && !a.Time.IsZero()
+// once removes the duplicates from records that are sorted by time. The collector may have sent a record twice.
+func once(found []logs.Entry) []logs.Entry {
+	var at time.Time
+	seen := map[[2]string]bool{} // the records of that time
+	return slices.DeleteFunc(found, func(e logs.Entry) bool {
+		if !e.Time.Equal(at) {
+			at = e.Time
+			clear(seen)
+		}
+		key := [2]string{e.Pod, e.Message}
+		again := seen[key] && !at.IsZero()
+		seen[key] = true
+		return again
+	})
 }
 
 // decode reads a row of the engine.

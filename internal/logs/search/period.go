@@ -51,14 +51,15 @@ func (c Client) Oldest(ctx context.Context, f Filter, p Period, limit int) ([]lo
 		if end.After(last) {
 			end = last
 		}
-		pipe := fmt.Sprintf(" | sort by (_time) limit %d", limit-len(found))
-		part, _, err := c.query(ctx, f, pipe, start, end, 0)
+		part, err := enough(limit-len(found), func(rows int) ([]logs.Entry, int, error) {
+			return c.query(ctx, f, fmt.Sprintf(" | sort by (_time) limit %d", rows), start, end, 0)
+		})
 		if err != nil {
 			return nil, err
 		}
 		found, start = append(found, part...), end
 	}
-	return found, nil
+	return found[:min(len(found), limit)], nil
 }
 
 // Last returns the newest record before a time for each value of a field, sorted by time.

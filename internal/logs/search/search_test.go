@@ -1,9 +1,11 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -140,6 +142,38 @@ func TestClient_Oldest_SearchesLongerAndLongerParts(t *testing.T) {
 	require.Equal(t, []string{
 		"2026-12-19T21:00:00Z 2026-12-19T21:00:09.999999999Z", "2026-12-19T21:00:10Z 2026-12-19T21:00:59.999999999Z",
 	}, parts)
+}
+
+// After a restart, the engine has some records twice. They neither show nor take the place of others.
+func TestClient_LeavesNoGapBecauseOfDuplicates(t *testing.T) {
+	start := time.Date(2026, 12, 19, 21, 0, 0, 0, time.UTC)
+	var rows []string
+	for i := range fewRecords {
+		at := start.Add(time.Duration(i) * time.Millisecond).Format(time.RFC3339Nano)
+		for _, name := range []string{"a", "b", "a", "b"} {
+			rows = append(rows, fmt.Sprintf("{\"_time\":%q,\"_msg\":\"%s%d\"}\n", at, name, i))
+		}
+	}
+	client := Client{Now: func() time.Time { return start.Add(firstWindow) }}
+	client.Get = func(_ context.Context, _ string, parameters map[string]string) (io.ReadCloser, error) {
+		_, first, fromStart := strings.Cut(parameters["query"], "limit ")
+		limit, err := strconv.Atoi(cmp.Or(first, parameters["limit"]))
+		answer := rows[len(rows)-limit:]
+		if fromStart {
+			answer = rows[:limit]
+		}
+		return io.NopCloser(strings.NewReader(strings.Join(answer, ""))), err
+	}
+	messages := func(found []logs.Entry, err error) (list []string) {
+		require.NoError(t, err)
+		for _, entry := range found {
+			list = append(list, entry.Message)
+		}
+		return list
+	}
+	require.Equal(t, []string{"a1998", "b1998", "a1999", "b1999"},
+		messages(client.Newest(t.Context(), Filter{}, Period{Start: start}, 4)))
+	require.Equal(t, []string{"a0", "b0", "a1"}, messages(client.Oldest(t.Context(), Filter{}, Period{Start: start}, 3)))
 }
 
 func TestClient_Count(t *testing.T) {
