@@ -110,7 +110,7 @@ func run() error {
 		metadata := &collect.Pods{Reader: mgr.GetClient()}
 		if err := mgr.Add(&collect.Collector{
 			Pods: filepath.Join(*logs, "pods"), Folder: folder,
-			URL: *search + "/insert/jsonline?" + collect.Query, Identity: metadata.Identity, Now: time.Now,
+			Search: *search, Identity: metadata.Identity, Now: time.Now,
 		}); err != nil {
 			return fmt.Errorf("set up the collection of logs: %w", err)
 		}

@@ -200,7 +200,7 @@ func collectLogs(ctx context.Context, pods, held string, count int) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	collector := &collect.Collector{
-		Pods: pods, Folder: held, URL: "http://" + searchAddress + "/insert/jsonline?" + collect.Query, Now: time.Now,
+		Pods: pods, Folder: held, Search: "http://" + searchAddress, Now: time.Now,
 		Identity: func(_, pod string) (string, string) { return strings.Split(pod, "-")[0], "" },
 	}
 	go func() { _ = collector.Start(ctx) }()

@@ -110,8 +110,8 @@ func TestLogs_FollowShowsNewLines(t *testing.T) {
 	})
 }
 
-// A container writes faster than anybody reads, its pod is deleted at once, and the log search is killed meanwhile. No
-// line is lost.
+// A container writes faster than anybody reads, and its pod is deleted at once. The log search is killed meanwhile, and
+// again while it has the last lines only in its memory. No line is lost.
 func TestLogs_LoseNothing(t *testing.T) {
 	in(t, adds)
 	const lines = 200_000
@@ -123,14 +123,18 @@ func TestLogs_LoseNothing(t *testing.T) {
 		return kubectl(t, "get", "pod", "flood", "-o", "jsonpath={.status.phase}") == "Succeeded"
 	})
 	kubectl(t, "delete", "pod", "flood", "--now")
-	want, last := fmt.Sprintf(`"%d"`, lines), ""
-	all := becomes(t, 3*time.Minute, func() bool {
-		last = searched(t, `{namespace="default"} "flood" event:"" | count_uniq(_msg) as lines`)
-		return strings.Contains(last, want)
-	})
-	t.Log(last)
-	if !all {
-		t.Log(kubectl(t, "-n", "pawskind-agent", "logs", "--selector=app.kubernetes.io/part-of=paws360", "--tail=50"))
+	has := func(query, want string) {
+		t.Helper()
+		last := ""
+		if !becomes(t, 3*time.Minute, func() bool {
+			last = searched(t, `{namespace="default"} event:"" `+query)
+			return strings.Contains(last, want)
+		}) {
+			t.Log(kubectl(t, "-n", "pawskind-agent", "logs", "--selector=app.kubernetes.io/part-of=paws360", "--tail=50"))
+			require.Contains(t, last, want, "the answer of the log search to %s", query)
+		}
 	}
-	require.True(t, all, "the log search has all lines")
+	has(fmt.Sprintf(`"flood %d"`, lines), "flood")
+	onNode(t, "pkill", "-KILL", "-x", "victoria-logs")
+	has(`"flood" | count_uniq(_msg) as lines`, fmt.Sprintf(`"%d"`, lines))
 }

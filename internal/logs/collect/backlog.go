@@ -1,12 +1,10 @@
 package collect
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/paws360/pawskind/internal/logs"
@@ -15,57 +13,24 @@ import (
 // maxBacklog limits the bytes of deleted logs that wait for the log search. The oldest are dropped first.
 const maxBacklog = 512 << 20
 
-func (c *Collector) offsetsFile() string { return filepath.Join(c.Folder, "offsets.json") }
-
-// load reads the offsets of an earlier run.
-func (c *Collector) load() error {
-	if c.offsets != nil {
-		return nil
-	}
-	if err := os.MkdirAll(c.Folder, 0o700); err != nil {
-		return fmt.Errorf("create the collector's folder: %w", err)
-	}
-	c.offsets, c.read = map[string]int64{}, map[string]int64{}
-	content, err := os.ReadFile(c.offsetsFile())
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err == nil && json.Unmarshal(content, &c.offsets) != nil {
-		c.offsets = map[string]int64{} // a broken file costs duplicates, not lines
-	}
-	return err
-}
-
-// save writes the offsets. The file is replaced as a whole.
-func (c *Collector) save() error {
-	content, err := json.Marshal(c.offsets)
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(c.offsetsFile()+".new", content, 0o600); err != nil {
-		return fmt.Errorf("save the offsets: %w", err)
-	}
-	return os.Rename(c.offsetsFile()+".new", c.offsetsFile())
-}
-
 // offset returns up to where a file was read, including the batch that is not sent yet.
 func (c *Collector) offset(file logFile) int64 {
 	if offset, found := c.read[file.key()]; found {
 		return offset
 	}
-	return c.offsets[file.key()]
+	return c.sent[file.key()]
 }
 
-// release removes the links to files that are sent and no longer written.
+// release removes the links to files that are stored and no longer written.
 func (c *Collector) release(files []logFile) error {
 	for _, file := range files {
-		if !file.ended || c.offsets[file.key()] < file.size {
+		if !file.ended || c.stored[file.key()] < file.size {
 			continue
 		}
 		if err := os.Remove(file.held); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("release a held log: %w", err)
 		}
-		delete(c.offsets, file.key())
+		c.forget(file.key())
 	}
 	return nil
 }
@@ -89,7 +54,7 @@ func (c *Collector) limit(files []logFile) ([]logFile, error) {
 		if err := os.Remove(file.held); err != nil {
 			return nil, fmt.Errorf("drop a held log: %w", err)
 		}
-		delete(c.offsets, file.key())
+		c.forget(file.key())
 		waiting -= missing
 		c.notes = append(c.notes, note{file.container, logs.Record{
 			Time: file.changed, Level: logs.Warn, Event: "LinesDropped",

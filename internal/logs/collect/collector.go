@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"strings"
 	"sync"
@@ -19,28 +20,30 @@ const (
 	interval = time.Second
 	// retryAfter is the pause after the log search did not take lines.
 	retryAfter = 5 * time.Second
+	// answerWithin limits a request to the log search.
+	answerWithin = 30 * time.Second
 	// pieceSize is how many bytes of a file are read at once.
 	pieceSize = 1 << 20
 )
 
-// Collector sends the log lines of a node's containers to the log search. It continues after a restart where it
-// stopped. A line may be sent twice if the answer to a request is lost.
+// Collector sends the log lines of a node's containers to the log search. It keeps them until they are stored
+// there. A line may be sent twice if either of the two is restarted, or if the answer to a request is lost.
 type Collector struct {
 	// Pods is the folder of the kubelet's logs. Folder is one in the same file system for the collector's own files.
 	Pods, Folder string
-	// URL is the log search's address for JSON lines.
-	URL string
+	// Search is the address of the log search.
+	Search string
 	// Identity returns the service of a pod and its current role.
 	Identity func(namespace, pod string) (service, role string)
 	Now      func() time.Time
 
-	offsets map[string]int64
-	// failure is why the log search did not take the last batch, which is sent again after retryAt.
+	progress
+	// failure is why the last request to the log search has failed. The next one is made after retryAt.
 	failure error
 	retryAt time.Time
 	// batch holds encoded records, and read the offsets after them.
 	batch []byte
-	read  map[string]int64
+	read  offsets
 	// notes are records of the collector itself.
 	notes []note
 }
@@ -98,6 +101,9 @@ func (c *Collector) round(ctx context.Context) error {
 	if c.Now().Before(c.retryAt) {
 		return c.failure
 	}
+	if err := c.confirm(ctx); err != nil {
+		return err
+	}
 	for more := true; more && ctx.Err() == nil; {
 		more = false
 		for _, file := range files {
@@ -143,7 +149,7 @@ func (c *Collector) readPiece(ctx context.Context, file logFile) (more bool, err
 // isFirst reports whether no other file of the same run of the container is known.
 func (c *Collector) isFirst(file logFile) bool {
 	run := file.key()[:strings.LastIndex(file.key(), "_")+1]
-	for _, known := range []map[string]int64{c.offsets, c.read} {
+	for _, known := range []offsets{c.sent, c.read} {
 		for key := range known {
 			if strings.HasPrefix(key, run) {
 				return false
@@ -167,25 +173,25 @@ func readAt(path string, offset int64) ([]byte, error) {
 	return piece[:n], nil
 }
 
-// flush sends the batch and saves the offsets after it.
+// flush sends the batch.
 func (c *Collector) flush(ctx context.Context) error {
 	for _, n := range c.notes {
 		c.add(n.container, n.Record)
 	}
 	if len(c.batch) > 0 {
-		if err := Send(ctx, c.URL, c.batch); err != nil {
-			c.batch, c.read = nil, map[string]int64{}
-			c.failure, c.retryAt = err, c.Now().Add(retryAfter)
-			return err
+		if err := Send(ctx, c.Search+"/insert/jsonline?"+lineQuery, c.batch); err != nil {
+			c.batch, c.read = nil, offsets{}
+			return c.failed(err)
 		}
 	}
 	c.batch, c.notes = c.batch[:0], nil
-	if len(c.read) == 0 {
-		return nil
-	}
-	for key, offset := range c.read {
-		c.offsets[key] = offset
-	}
+	maps.Copy(c.sent, c.read)
 	clear(c.read)
-	return c.save()
+	return nil
+}
+
+// failed leaves the log search alone for a while, and returns why.
+func (c *Collector) failed(err error) error {
+	c.failure, c.retryAt = err, c.Now().Add(retryAfter)
+	return err
 }

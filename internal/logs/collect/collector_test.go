@@ -24,6 +24,8 @@ type rig struct {
 	now   time.Time
 	down  bool
 	taken []map[string]string
+	// starts counts the restarts of the server.
+	starts int
 }
 
 func newRig(t *testing.T) *rig {
@@ -32,7 +34,7 @@ func newRig(t *testing.T) *rig {
 	server := httptest.NewServer(http.HandlerFunc(r.take))
 	t.Cleanup(server.Close)
 	r.Collector = &Collector{
-		Pods: filepath.Join(root, "pods"), Folder: filepath.Join(root, "held"), URL: server.URL,
+		Pods: filepath.Join(root, "pods"), Folder: filepath.Join(root, "held"), Search: server.URL,
 		Identity: func(_, pod string) (string, string) { return strings.Split(pod, "-")[0], "primary" },
 		Now:      func() time.Time { return r.now },
 	}
@@ -40,6 +42,10 @@ func newRig(t *testing.T) *rig {
 }
 
 func (r *rig) take(w http.ResponseWriter, request *http.Request) {
+	if request.URL.Path == "/metrics" {
+		_, _ = fmt.Fprintf(w, "vm_app_uptime_seconds 7\nvm_app_start_timestamp %d\n", 1797714000+r.starts)
+		return
+	}
 	if r.down {
 		http.Error(w, "no space left", http.StatusServiceUnavailable)
 		return
@@ -74,6 +80,13 @@ func (r *rig) pass() error {
 	r.now = r.now.Add(2 * retryAfter)
 	require.NoError(r.t, hold(r.Pods, r.Folder))
 	return r.round(r.t.Context())
+}
+
+// settle runs rounds until everything that was sent counts as stored.
+func (r *rig) settle() {
+	for end := r.now.Add(2 * storedAfter); r.now.Before(end); {
+		require.NoError(r.t, r.pass())
+	}
 }
 
 // messages returns the messages that were sent, without the marks of started containers.
@@ -127,7 +140,7 @@ func TestCollector_ReadsRotatedAndDeletedLogs(t *testing.T) {
 	require.Equal(t, []string{
 		"first", "before the rotation", "after the rotation", "before the deletion", "in the middle of",
 	}, r.messages())
-	require.NoError(t, r.pass())
+	r.settle()
 	left, err := held(r.Folder)
 	require.NoError(t, err)
 	require.Empty(t, left, "sent logs of deleted pods must not use the disk")
@@ -144,6 +157,7 @@ func TestCollector_ReleasesATruncatedLog(t *testing.T) {
 	require.NoError(t, r.pass())
 	require.NoError(t, os.RemoveAll(r.Pods))
 	require.NoError(t, r.pass())
+	r.settle()
 	require.Equal(t, []string{"first"}, r.messages())
 	left, err := held(r.Folder)
 	require.NoError(t, err)
@@ -157,10 +171,48 @@ func TestCollector_KeepsLinesWhileTheSearchIsDown(t *testing.T) {
 	require.ErrorContains(t, r.pass(), "no space left")
 	require.NoError(t, os.RemoveAll(r.Pods))
 	r.down = false
-	again := &Collector{Pods: r.Pods, Folder: r.Folder, URL: r.URL, Identity: r.Identity, Now: r.Now}
+	again := &Collector{Pods: r.Pods, Folder: r.Folder, Search: r.Search, Identity: r.Identity, Now: r.Now}
 	r.Collector = again // the agent was restarted, too
 	require.NoError(t, r.pass())
 	require.Equal(t, []string{"first"}, r.messages())
+}
+
+// The log search answers while the lines are only in its memory.
+func TestCollector_SendsAgainWhatAKilledSearchHasNotStored(t *testing.T) {
+	for _, agentToo := range []bool{false, true} {
+		r := newRig(t)
+		r.write(backend, "F on the disk")
+		require.NoError(t, r.pass())
+		r.settle()
+		onDisk := len(r.taken)
+		r.write(backend, "F in the memory")
+		r.write("paws_short-1_uid/app/0.log", "F of a deleted pod")
+		require.NoError(t, hold(r.Pods, r.Folder))
+		require.NoError(t, os.RemoveAll(filepath.Join(r.Pods, "paws_short-1_uid")))
+		require.NoError(t, r.pass())
+		require.NoError(t, r.pass())
+		require.Len(t, r.messages(), 3)
+
+		r.taken, r.starts = r.taken[:onDisk], 1
+		if agentToo {
+			r.Collector = &Collector{Pods: r.Pods, Folder: r.Folder, Search: r.Search, Identity: r.Identity, Now: r.Now}
+		}
+		r.settle()
+		require.Equal(t, []string{"on the disk", "in the memory", "of a deleted pod"}, r.messages())
+	}
+}
+
+// A request that fails says nothing of the process. Only a new one gets lines again.
+func TestCollector_SendsNothingAgainToTheSameProcess(t *testing.T) {
+	r := newRig(t)
+	r.write(backend, "F first")
+	require.NoError(t, r.pass())
+	r.down = true
+	r.write(backend, "F second")
+	require.Error(t, r.pass())
+	r.down = false
+	r.settle()
+	require.Equal(t, []string{"first", "second"}, r.messages())
 }
 
 // The address of a killed log search answers nothing for a while. A pod that lives and goes meanwhile keeps its lines.
@@ -173,9 +225,10 @@ func TestCollector_HoldsLogsWhileTheSearchHangs(t *testing.T) {
 		r.take(w, request)
 	}))
 	t.Cleanup(server.Close)
-	r.URL = server.URL
+	r.Search = server.URL
 	r.write(backend, "F first")
-	r.now = r.now.Add(time.Minute)
+	now := r.now
+	r.Now = func() time.Time { now = now.Add(storedAfter); return now }
 
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error)

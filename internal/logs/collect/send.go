@@ -13,8 +13,8 @@ import (
 	"github.com/paws360/pawskind/internal/logs"
 )
 
-// Query are the parameters of the address that takes the lines. The stream fields must have few different values.
-const Query = "_time_field=_time&_msg_field=_msg&_stream_fields=namespace,service,pod,container"
+// lineQuery has the parameters of the address that takes the lines. The stream fields must have few different values.
+const lineQuery = "_time_field=_time&_msg_field=_msg&_stream_fields=namespace,service,pod,container"
 
 // maxName limits the names of attributes in bytes. The attribute stays in the message.
 const maxName = 100
@@ -85,7 +85,7 @@ func started(c container, at time.Time) logs.Record {
 
 // Send stores JSON lines in the log search.
 func Send(ctx context.Context, url string, lines []byte) error {
-	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(lines))
 	if err != nil {
