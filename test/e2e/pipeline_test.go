@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -176,23 +177,21 @@ func TestPipelineRunsInContainers(t *testing.T) {
 			if _, err := engine.Detect(t.Context(), kind); err != nil && kind != engineName {
 				t.Skip(err)
 			}
+			script := filepath.Join(checkout, "internal/noregistry/bases/ensure.sh")
+			require.Zero(t, command(t, checkout, []string{"ENGINE=" + kind}, script, "trixie").code)
 			runsInContainers(t, kind)
+			runsContainerActions(t, kind)
 		})
 	}
 }
 
-func runsInContainers(t *testing.T, kind string) {
-	script := filepath.Join(checkout, "internal/noregistry/bases/ensure.sh")
-	require.Zero(t, command(t, checkout, []string{"ENGINE=" + kind}, script, "trixie").code)
-	t.Cleanup(func() { _ = exec.Command(kind, "rmi", "-f", "pawskind-e2e/answers:1").Run() })
+// repositoryOf returns a new project in which the files are committed.
+func repositoryOf(t *testing.T, files map[string]string) string {
+	t.Helper()
 	project := filepath.Join(t.TempDir(), "contained")
-	require.NoError(t, os.MkdirAll(filepath.Join(project, ".github/workflows"), 0o755))
-	files := map[string]string{
-		".github/workflows/ci.yml": containedWorkflow,
-		"committed.txt":            "a file of the repository\n",
-		"pawskind.yaml":            "name: contained\n",
-	}
+	files["pawskind.yaml"] = "name: contained\n"
 	for name, content := range files {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(project, name)), 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(project, name), []byte(content), 0o644))
 	}
 	for _, args := range [][]string{
@@ -202,6 +201,48 @@ func runsInContainers(t *testing.T, kind string) {
 	} {
 		require.Zero(t, command(t, project, nil, "git", args...).code)
 	}
+	return project
+}
+
+// runsContainerActions runs an action with a Dockerfile, and a step that is an image.
+func runsContainerActions(t *testing.T, kind string) {
+	project := repositoryOf(t, map[string]string{
+		".github/workflows/ci.yml": `on: push
+jobs:
+  job:
+    runs-on: ubuntu-latest
+    outputs: {greeting: "${{ steps.greet.outputs.greeting }}"}
+    steps:
+      - uses: actions/checkout@v4
+      - {id: greet, uses: ./greet, with: {who: dear reader}}
+      - uses: docker://debian:trixie-slim
+        with: {entrypoint: cat, args: written.txt}
+`,
+		"greet/action.yml": "name: greet\ndescription: greets\ninputs: {who: {description: a name}}\n" +
+			"runs: {using: docker, image: Dockerfile, args: [hello]}\n",
+		"greet/Dockerfile": "FROM debian:trixie-slim\nCOPY greet.sh /\nENTRYPOINT [\"sh\", \"/greet.sh\"]\n",
+		"greet/greet.sh":   `echo "greeting=$1, $INPUT_WHO" >>"$GITHUB_OUTPUT"; echo "by the action" >written.txt`,
+	})
+	built := func() []string {
+		const format = "{{.Repository}}:{{.Tag}}"
+		return strings.Fields(command(t, project, nil, kind, "images", "--format", format,
+			"--filter", "reference="+engine.LocalRegistry+"/ci-action").stdout)
+	}
+	before := built()
+	result := pipelineRun(t, project, 0, "--provider", kind)
+	require.Equal(t, "hello, dear reader", result.Jobs[0].Outputs["greeting"])
+	require.Contains(t, pipelineLog(t, result, result.Jobs[0]), "by the action")
+	added := slices.DeleteFunc(built(), func(ref string) bool { return slices.Contains(before, ref) })
+	require.Len(t, added, 1, "the action's image has a name that pawskind cleanup and uninstall know")
+	require.Zero(t, command(t, project, nil, kind, "rmi", added[0]).code)
+}
+
+func runsInContainers(t *testing.T, kind string) {
+	t.Cleanup(func() { _ = exec.Command(kind, "rmi", "-f", "pawskind-e2e/answers:1").Run() })
+	project := repositoryOf(t, map[string]string{
+		".github/workflows/ci.yml": containedWorkflow,
+		"committed.txt":            "a file of the repository\n",
+	})
 	run := func(want string, cached bool) ci.Result {
 		result := pipelineRun(t, project, 1, "--provider", kind, "--runner", "container",
 			"--image", "debian:trixie-slim", "--services", "container")

@@ -11,7 +11,11 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci/expression"
 	"github.com/paws360/pawskind/internal/ci/tree"
+	"github.com/paws360/pawskind/internal/local/engine"
 )
+
+// actionImages names the images of actions so that pawskind cleanup and uninstall find them.
+const actionImages = engine.LocalRegistry + "/ci-action"
 
 // imageStep runs container images: docker://IMAGE, and actions that are an image or a Dockerfile.
 type imageStep struct {
@@ -42,7 +46,7 @@ func (t imageStep) action(ctx context.Context, action *manifest, folder string, 
 // build builds the Dockerfile of an action. The engine's command reads the files on the host,
 // so it gets a copy that no container can access.
 func (t imageStep) build(ctx context.Context, folder, dockerfile string) (string, error) {
-	engine, err := t.engineFor(ctx, "")
+	e, err := t.engineFor(ctx, "")
 	if err != nil {
 		return "", err
 	}
@@ -52,9 +56,9 @@ func (t imageStep) build(ctx context.Context, folder, dockerfile string) (string
 	if err := t.machine.disk.Copy(folder, tree.Disk{}, own); err != nil {
 		return "", fmt.Errorf("copy the action: %w", err)
 	}
-	image, file := "pawskind-ci-action:"+t.machine.name(), filepath.Join(own, dockerfile)
+	image, file := actionImages+":"+t.machine.name(), filepath.Join(own, dockerfile)
 	build := command{
-		args: []string{engine.Kind, "build", "-t", image, "-f", file, filepath.Dir(file)},
+		args: []string{e.Kind, "build", "-t", image, "-f", file, filepath.Dir(file)},
 		env:  t.machine.clientEnv(), dir: own, out: t.out,
 	}
 	if t.machine.onHost(ctx, build) != nil {
@@ -65,13 +69,13 @@ func (t imageStep) build(ctx context.Context, folder, dockerfile string) (string
 
 // run runs an image once with the leg's folder mounted.
 func (t imageStep) run(ctx context.Context, image, entrypoint string, args []string) error {
-	engine, err := t.engineFor(ctx, image)
+	e, err := t.engineFor(ctx, image)
 	if err != nil {
 		return err
 	}
 	name := t.machine.containerName() + "-" + strconv.Itoa(t.machine.numbers)
-	defer removeContainer(engine, name)
-	start := append([]string{engine.Kind}, t.machine.runArguments(name)...)
+	defer removeContainer(e, name)
+	start := append([]string{e.Kind}, t.machine.runArguments(name)...)
 	if entrypoint != "" {
 		start = append(start, "--entrypoint", entrypoint)
 	}
