@@ -89,9 +89,21 @@ func (p *Prober) Relieve(ctx context.Context, namespace string, leader int32, fa
 	if !slices.ContainsFunc(facts.Members, func(m MemberFacts) bool { return m.DBSize > spaceLimit }) {
 		return disarmFull(ctx, c)
 	}
-	_, err = c.Compact(ctx, facts.Members[0].Revision)
-	if err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
-		return fmt.Errorf("compact etcd: %w", err)
+	return deleteHistory(ctx, c, facts.Members[0].Revision)
+}
+
+// deleteHistory compacts up to a revision, in two steps: a member counts its unused space only when it writes again,
+// and the second step is one of the few writes that a full etcd accepts. If the context ends first, the member
+// continues with its step, and the next call takes the other.
+func deleteHistory(ctx context.Context, c clientv3.KV, revision int64) error {
+	for _, upTo := range []int64{revision - 1, revision} {
+		_, err := c.Compact(ctx, upTo, clientv3.WithCompactPhysical())
+		if errors.Is(err, context.DeadlineExceeded) {
+			return nil
+		}
+		if err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
+			return fmt.Errorf("compact etcd: %w", err)
+		}
 	}
 	return nil
 }
