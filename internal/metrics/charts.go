@@ -19,7 +19,8 @@ func Charts() []Chart {
 			pg_stat_database_xact_commit` + own + `) + rate(pg_stat_database_xact_rollback` + own + `))`, ""},
 		{"PostgreSQL: transactions per second", "",
 			`sum(rate(pg_stat_database_xact_commit` + own + `)) by (datname)`, "datname"},
-		{"PostgreSQL: connections", "", `sum(pg_stat_activity_count) by (state) > 0`, "state"},
+		// Not by state: the exporter has the rights of an app, which cannot see the state of other users' connections.
+		{"PostgreSQL: connections", "", `sum(pg_stat_database_numbackends` + own + `) by (datname) > 0`, "datname"},
 		{"PostgreSQL: reads from the cache", "%", `100 * sum(rate(pg_stat_database_blks_hit` + own + `)) / sum(
 			rate(pg_stat_database_blks_hit` + own + `) + rate(pg_stat_database_blks_read` + own + `))`, ""},
 		{"PostgreSQL: replicas behind the leader", "B",

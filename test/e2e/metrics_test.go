@@ -32,6 +32,11 @@ func TestMetrics_OfAllServices(t *testing.T) {
 		return io.NopCloser(strings.NewReader(text)), nil
 	}
 	kubectl(t, "-n", "paws360", "rollout", "status", "deployment/pawskind-metrics", "--timeout=2m")
+	const others = 30 // more than the backend's pool
+	for range others {
+		database(t)
+	}
+	atLeast := map[string]float64{"PostgreSQL: connections": others} // also those of another user than the apps'
 	charts := metrics.Charts()
 	defer func() {
 		if len(charts) > 0 {
@@ -49,7 +54,9 @@ func TestMetrics_OfAllServices(t *testing.T) {
 				metrics.Period{Start: now.Add(-time.Minute), End: now, Step: 5 * time.Second})
 			require.NoError(t, err, chart.Title)
 			return slices.ContainsFunc(lines, func(line metrics.Line) bool {
-				return slices.ContainsFunc(line.Values, func(value *float64) bool { return value != nil })
+				return slices.ContainsFunc(line.Values, func(value *float64) bool {
+					return value != nil && *value >= atLeast[chart.Title]
+				})
 			})
 		})
 		return len(charts) == 0
