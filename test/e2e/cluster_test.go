@@ -12,6 +12,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/health"
+	"github.com/paws360/pawskind/internal/naming"
 )
 
 func clusterExists(t *testing.T) bool {
@@ -22,10 +23,10 @@ func clusterExists(t *testing.T) bool {
 	return strings.TrimSpace(string(out)) != ""
 }
 
-// podIDs maps the names of the environment's pods to their UIDs.
+// podIDs maps the names of the environment's pods to their UIDs. It leaves out the relays of a killed pawskind dev.
 func podIDs(t *testing.T) map[string]string {
 	t.Helper()
-	out := kubectl(t, "-n", "paws360", "get", "pods", "-o",
+	out := kubectl(t, "-n", "paws360", "get", "pods", "--selector=!"+naming.LabelRelay, "-o",
 		`jsonpath={range .items[*]}{.metadata.name}={.metadata.uid}{"\n"}{end}`)
 	ids := map[string]string{}
 	for _, line := range strings.Fields(out) {

@@ -174,6 +174,8 @@ func TestEtcdFiles_Shrink(t *testing.T) {
 	inPod(t, "etcd-1", "sh", "-c", `revision=$(etcdctl del /large -w json | sed 's/.*"revision":\([0-9]*\).*/\1/')
 		etcdctl compact "$revision"`)
 	eventually(t, 2*time.Minute, fmt.Sprintf("files of %v MB shrink", before), func() bool {
+		// etcd counts the free space again when it writes. A member that is defragmented does not answer.
+		_, _ = tryKubectl(t, "-n", "paws360", "exec", "etcd-1", "--", "etcdctl", "put", "/small", "x")
 		after := sizes()
 		return len(after) == 3 && slices.Max(after) < 40
 	})

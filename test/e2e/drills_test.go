@@ -149,6 +149,7 @@ var scenarioChecks = map[string]func(*testing.T, drill.Result){
 func TestInterruptedDrill_CleansUp(t *testing.T) {
 	slow(t)
 	in(t, alone)
+	ok(t, "chaos", "restore") // the crashes of other tests stay in the list
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()
 	c := exec.CommandContext(ctx, filepath.Join(checkout, "bin/pawskind"), "drill", "leader-freeze", "--yes",

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -57,6 +58,7 @@ func TestTwoEnvironments(t *testing.T) {
 	})
 	require.Contains(t, kubectl(t, "-n", "second", "get", "pvc", "-o", "name"), "data-patroni-1", "its data stays")
 	kubectl(t, "delete", "namespace", "second")
+	onNode(t, "rm", "-r", cluster.DataPath+"/second") // with it, snapshots are not restored in place
 }
 
 // checkRedisTLS checks that Redis accepts only TLS if the spec says so, and keeps its data when TLS
