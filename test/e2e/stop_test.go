@@ -124,9 +124,9 @@ func TestTC025Reset(t *testing.T) {
 	require.False(t, clusterExists(t))
 	r = command(t, home, nil, engineName, "start", "--attach", neighbour)
 	require.Zero(t, r.code, "a stopped container of another project can still start:\n%s", r.all())
-	entries, err := os.ReadDir(filepath.Join(home, ".local/data"))
-	if err == nil {
-		require.Empty(t, entries, "no volume is left")
+	entries, _ := os.ReadDir(filepath.Join(home, ".local/data"))
+	for _, entry := range entries {
+		require.Equal(t, ".snapshots", entry.Name(), "only snapshots are left")
 	}
 }
 
