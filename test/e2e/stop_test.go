@@ -124,7 +124,10 @@ func TestTC025Reset(t *testing.T) {
 	require.False(t, clusterExists(t))
 	r = command(t, home, nil, engineName, "start", "--attach", neighbour)
 	require.Zero(t, r.code, "a stopped container of another project can still start:\n%s", r.all())
-	entries, _ := os.ReadDir(filepath.Join(home, ".local/data"))
+	entries, err := os.ReadDir(filepath.Join(home, ".local/data"))
+	if !os.IsNotExist(err) {
+		require.NoError(t, err)
+	}
 	for _, entry := range entries {
 		require.Equal(t, ".snapshots", entry.Name(), "only snapshots are left")
 	}

@@ -35,7 +35,7 @@ postgresql:
 // processor, QEMU runs them.
 func TestImages_RunOnARM64(t *testing.T) {
 	if os.Getenv("PAWSKIND_TEST_ARM64") == "" {
-		t.Skip("takes about 25 minutes: run make test-arm64")
+		t.Skip("slow: run make test-arm64")
 	}
 	a := newARM64(t)
 	etcd := a.start(t, images.Etcd, "none", "etcd --data-dir=/tmp/etcd")

@@ -16,7 +16,8 @@ import (
 )
 
 // storedAfter is how long the log search has to live on, until the lines that it has taken count as stored. It answers
-// while they are only in its memory, and begins to write them within 11 seconds.
+// while they are only in its memory. It begins to write them within a second plus twice its -inmemoryDataFlushInterval,
+// which is 5 seconds by default.
 const storedAfter = 20 * time.Second
 
 // offsets say for each held file up to where its lines have come.
