@@ -52,6 +52,9 @@ func run() error {
 	flag.Parse()
 	ctrl.SetLogger(zap.New(zap.UseFlagOptions(&logging)))
 
+	if err := inject.JoinCgroupNamespace("/proc/1/ns/cgroup"); err != nil {
+		ctrl.Log.Error(err, "the faults freeze, throttle and memory may not work")
+	}
 	node := os.Getenv("NODE_NAME")
 	if node == "" {
 		return fmt.Errorf("NODE_NAME is not set: the agent does not know its node")

@@ -104,7 +104,7 @@ spec:
               drop:
                 - ALL
               add:
-                - SYS_ADMIN # to enter network namespaces and write cgroups
+                - SYS_ADMIN # to enter namespaces and write cgroups
                 - NET_ADMIN # to filter packets for a partition, and forward those to undeclared ports
                 - SYS_PTRACE # to read /proc/PID/ns of other users' processes
                 - KILL # to crash processes

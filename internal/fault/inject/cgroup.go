@@ -71,9 +71,13 @@ func resolve(root, path string, ofPod bool) (string, bool) {
 }
 
 // visible reports whether any cgroup of the process is under the mounted roots. This excludes
-// processes of other nodes on the same kernel.
+// processes of other nodes on the same kernel. A path outside of this process's cgroup namespace lacks its parents, so
+// it counts without being found.
 func (n *Node) visible(p process) bool {
-	for list := range p.cgroups {
+	for list, path := range p.cgroups {
+		if strings.HasPrefix(path, "/../") {
+			return true
+		}
 		for controller := range strings.SplitSeq(list, ",") {
 			if _, ok := n.group(p, controller, true); ok {
 				return true

@@ -86,6 +86,23 @@ func TestCgroupsOfVersion2(t *testing.T) {
 	require.Equal(t, "5000 100000", content(t, filepath.Join(dir, "cpu.max"))[:11])
 }
 
+// These paths are what a container with its own cgroup namespace reads for pods of each quality of service.
+func TestPods_FindsPodsOutsideOfTheCgroupNamespace(t *testing.T) {
+	const pod = "pod0f3c2d1e_aaaa_4bbb_8ccc_0123456789ab.slice/cri-containerd-af05.scope"
+	for _, path := range []string{
+		"/../../kubelet-kubepods-burstable-" + pod,
+		"/../../../kubelet-kubepods-" + pod,
+		"/../../../kubelet-kubepods-besteffort.slice/kubelet-kubepods-besteffort-" + pod,
+		"/../../pod" + testUID + "/af05",
+	} {
+		n := fakeNode(t, "0::"+path+"\n", systemdPod)
+		pods, err := n.pods()
+		require.NoError(t, err)
+		require.Len(t, pods[testUID].processes, 1, path)
+		require.Contains(t, one(t, n, fault(KindFreeze), StateNotSupported).Message, "no freezer cgroup", path)
+	}
+}
+
 func TestPods_SkipsProcessesOfOtherNodes(t *testing.T) {
 	n := fakeNode(t, "6:freezer:"+inSystemd+"\n", "freezer/kubelet.slice")
 	pods, err := n.pods()

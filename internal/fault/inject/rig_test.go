@@ -31,6 +31,10 @@ func TestMain(m *testing.M) {
 		fmt.Println(block[0])
 		return
 	}
+	if len(os.Args) == 5 && os.Args[1] == containedWord {
+		runContainedAgent(os.Args[2], os.Args[3], os.Args[4])
+		return
+	}
 	os.Exit(m.Run())
 }
 
