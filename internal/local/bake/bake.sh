@@ -46,11 +46,10 @@ done
 rm -rf "$work/tmpmounts" "$work"/io.containerd.content.v1.content/ingest/*
 cp -au "$work/." "$store"
 
-# The node uses the Kubernetes programs and the CNI plugin of the shared layer.
+# The node uses the Kubernetes programs of the shared layer.
 kubernetes=$(find "$layers" -path '*/fs/usr/local/bin/kubernetes' -print -quit)
 if [ -n "$kubernetes" ]; then
   for program in kubelet kubeadm kubectl; do
     ln -sf "$kubernetes" "/usr/bin/$program"
   done
-  ln -sf "${kubernetes%/*}/netd-cni" /opt/cni/bin/netd-cni
 fi

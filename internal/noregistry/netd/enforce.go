@@ -2,56 +2,40 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
-	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/informers"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	networkinglisters "k8s.io/client-go/listers/networking/v1"
 	"k8s.io/client-go/tools/cache"
 
-	"github.com/paws360/pawskind/internal/noregistry/netd/join"
 	"github.com/paws360/pawskind/internal/noregistry/netd/policy"
 )
 
-const (
-	// podTimeout limits the wait until the API server reports a pod that the kubelet already starts.
-	podTimeout = 5 * time.Second
-	// retry is the delay after the kernel has refused the rules.
-	retry = time.Second
-)
+// retry is the delay after the kernel has refused the rules.
+const retry = time.Second
 
 // enforcer keeps the kernel's rules in line with policies and pods. Changes that arrive during an
 // update share the next one.
+//
+// Like kindnetd, it knows pods only from the API. A new pod is no peer in any rule until kubelet reports its address,
+// and a pod that is deleted by force is none while it ends.
 type enforcer struct {
 	node       string
-	pods       *podStore
+	pods       corelisters.PodLister
 	namespaces corelisters.NamespaceLister
 	policies   networkinglisters.NetworkPolicyLister
 	// apply replaces all rules atomically.
 	apply func(ctx context.Context, rules string) error
 
 	trigger chan struct{}
-	mu      sync.Mutex
-	next    *update // the update that has not started yet
 }
-
-// update is one replacement of the rules.
-type update struct {
-	done chan struct{} // closed at the end
-	err  error
-}
-
-func newUpdate() *update { return &update{done: make(chan struct{})} }
 
 func newEnforcer(node string) *enforcer {
 	return &enforcer{
-		node: node, pods: newPodStore(), trigger: make(chan struct{}, 1), next: newUpdate(),
+		node: node, trigger: make(chan struct{}, 1),
 		apply: func(ctx context.Context, rules string) error { return command(ctx, []byte(rules), "nft", "-f", "-") },
 	}
 }
@@ -60,7 +44,7 @@ func newEnforcer(node string) *enforcer {
 func (e *enforcer) watch(factory informers.SharedInformerFactory) error {
 	pods, namespaces := factory.Core().V1().Pods(), factory.Core().V1().Namespaces()
 	policies := factory.Networking().V1().NetworkPolicies()
-	e.pods.lister, e.namespaces, e.policies = pods.Lister(), namespaces.Lister(), policies.Lister()
+	e.pods, e.namespaces, e.policies = pods.Lister(), namespaces.Lister(), policies.Lister()
 	for _, informer := range []cache.SharedIndexInformer{pods.Informer(), namespaces.Informer(), policies.Informer()} {
 		_, err := informer.AddEventHandler(cache.ResourceEventHandlerFuncs{
 			AddFunc:    func(any) { e.requestUpdate() },
@@ -74,15 +58,11 @@ func (e *enforcer) watch(factory informers.SharedInformerFactory) error {
 	return nil
 }
 
-// requestUpdate requests an update and returns it.
-func (e *enforcer) requestUpdate() *update {
-	e.mu.Lock()
-	defer e.mu.Unlock()
+func (e *enforcer) requestUpdate() {
 	select {
 	case e.trigger <- struct{}{}:
 	default:
 	}
-	return e.next
 }
 
 // run updates the rules after changes until the context ends.
@@ -94,45 +74,18 @@ func (e *enforcer) run(ctx context.Context) {
 			return
 		case <-e.trigger:
 		}
-		e.mu.Lock()
-		now := e.next
-		e.next = newUpdate()
-		e.mu.Unlock()
-		var rules string
-		if rules, now.err = e.rules(); now.err == nil && rules != applied {
+		rules, err := e.rules()
+		if err == nil && rules != applied {
 			start := time.Now()
-			if now.err = e.apply(ctx, rules); now.err == nil {
+			if err = e.apply(ctx, rules); err == nil {
 				applied = rules
 				slog.Info("network policies are in place", "milliseconds", time.Since(start).Milliseconds())
 			}
 		}
-		if delay, pending := e.pods.nextRemoval(); pending {
-			time.AfterFunc(delay, func() { e.requestUpdate() })
+		if err != nil {
+			slog.Error("network policies are not in place", "error", err)
+			time.AfterFunc(retry, e.requestUpdate)
 		}
-		if now.err != nil {
-			slog.Error("network policies are not in place", "error", now.err)
-			time.AfterFunc(retry, func() { e.requestUpdate() })
-		}
-		close(now.done)
-	}
-}
-
-// addPod waits until the rules of a new pod are applied.
-func (e *enforcer) addPod(ctx context.Context, p join.Pod) error {
-	name, uid := types.NamespacedName{Namespace: p.Namespace, Name: p.Name}, types.UID(p.UID)
-	err := wait.PollUntilContextTimeout(ctx, 5*time.Millisecond, podTimeout, true, func(context.Context) (bool, error) {
-		return e.pods.setPod(name, uid), nil
-	})
-	if err != nil {
-		return fmt.Errorf("wait for the pod %s with the ID %s: %w", name, uid, err)
-	}
-	e.pods.setAddresses(p)
-	now := e.requestUpdate()
-	select {
-	case <-now.done:
-		return now.err
-	case <-ctx.Done():
-		return ctx.Err()
 	}
 }
 
@@ -148,8 +101,14 @@ func (e *enforcer) rules() (string, error) {
 	if state.Policies, err = e.policies.List(labels.Everything()); err != nil {
 		return "", err
 	}
-	if state.Pods, err = e.pods.list(); err != nil {
+	pods, err := e.pods.List(labels.Everything())
+	if err != nil {
 		return "", err
+	}
+	for _, p := range pods {
+		if pod, counts := policy.PodOf(p); counts {
+			state.Pods = append(state.Pods, pod)
+		}
 	}
 	return policy.Compile(state), nil
 }

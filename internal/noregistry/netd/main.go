@@ -1,7 +1,7 @@
 // Command netd provides the pod network in a node image that was built without a registry. It
 // replaces kind's kindnetd and reads the same environment variables. It writes the node's CNI
 // configuration, maintains the routes to the pods of other nodes, masquerades traffic that leaves
-// the cluster, and enforces NetworkPolicies.
+// the cluster, and enforces NetworkPolicies as kindnetd does.
 package main
 
 import (
@@ -23,8 +23,6 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/cache"
-
-	"github.com/paws360/pawskind/internal/noregistry/netd/join"
 )
 
 const (
@@ -77,9 +75,9 @@ func run(ctx context.Context) error {
 	}
 	factory.Start(ctx.Done())
 	factory.WaitForCacheSync(ctx.Done())
-	go e.run(ctx)
 	e.requestUpdate()
-	return join.Serve(ctx, join.Socket, e.addPod)
+	e.run(ctx)
+	return nil
 }
 
 // withoutManagedFields removes large data that netd does not need.

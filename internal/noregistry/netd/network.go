@@ -64,8 +64,7 @@ func isIPv6(addressOrCIDR string) bool {
 	return err == nil && ip.Is6()
 }
 
-// conflist returns the CNI configuration of a node with these pod ranges. The last plugin makes a
-// pod wait for its network policies.
+// conflist returns the CNI configuration of a node with these pod ranges.
 func conflist(cidrs []string, mtu int) []byte {
 	type m = map[string]any
 	var ranges []any
@@ -86,7 +85,6 @@ func conflist(cidrs []string, mtu int) []byte {
 				"type": "host-local", "dataDir": "/run/cni-ipam-state", "routes": defaults, "ranges": ranges,
 			}},
 			{"type": "portmap", "capabilities": m{"portMappings": true}},
-			{"type": "netd-cni"},
 		},
 	}, "", "  ")
 	return content

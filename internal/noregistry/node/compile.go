@@ -53,8 +53,7 @@ var sources = []source{
 		pkg: "github.com/containerd/containerd/v2/cmd/containerd-shim-runc-v2"},
 	{program: "local-path-provisioner", module: modules + "local-path", pkg: "github.com/rancher/local-path-provisioner",
 		ldflags: "-X main.VERSION=" + LocalPathVersion},
-	{program: "netd", module: ".", pkg: netd, also: []string{netd + "/join", netd + "/policy"}},
-	{program: "netd-cni", module: ".", pkg: netd + "/cni", also: []string{netd + "/join"}},
+	{program: "netd", module: ".", pkg: netd, also: []string{netd + "/policy"}},
 	{program: "pause", module: ".", pkg: "./cmd/pause"},
 }
 

@@ -20,7 +20,7 @@ import (
 const systemPath = "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 // layerPrograms are the programs in the layer that all system images share.
-var layerPrograms = []string{"kubernetes", "etcd", "coredns", "netd", "netd-cni", "local-path-provisioner", "pause"}
+var layerPrograms = []string{"kubernetes", "etcd", "coredns", "netd", "local-path-provisioner", "pause"}
 
 // systemImages returns the images that kubeadm, containerd's configuration and the manifests refer
 // to. They all share one layer with all programs, which is unpacked only once.

@@ -9,23 +9,22 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 )
 
-// direction is one of the two directions of policies. Rules match the client and the server of a
-// connection as conntrack knows them. So they are independent of NAT (Service addresses,
-// masquerading). They match every packet, so that a new policy also ends open connections.
+// direction is one of the two directions of policies. As in kind's kindnetd, rules judge only packets that open a
+// connection, after the translation of Service addresses and before masquerading.
 type direction struct {
 	kind networkingv1.PolicyType
 	name string
-	// own and peer are the conntrack tuples whose source is the policy's pod and the other side.
+	// own and peer are the header fields with the addresses of the policy's pod and of the other side.
 	own, peer string
-	// header is the field with the pod's address in a packet without a connection.
-	header   string
+	// hooks are where the rules see packets. The hook input has those from a pod to its node.
+	hooks    []string
 	priority string
 }
 
 // Both priorities are after kube-proxy's rejection of Services without endpoints.
 var directions = []direction{
-	{networkingv1.PolicyTypeEgress, "egress", "ct original", "ct reply", "saddr", "filter + 10"},
-	{networkingv1.PolicyTypeIngress, "ingress", "ct reply", "ct original", "daddr", "filter + 20"},
+	{networkingv1.PolicyTypeEgress, "egress", "saddr", "daddr", []string{"forward", "input"}, "filter + 10"},
+	{networkingv1.PolicyTypeIngress, "ingress", "daddr", "saddr", []string{"forward"}, "filter + 20"},
 }
 
 type family struct{ name, addressType string }
@@ -43,8 +42,7 @@ func familyOf(a netip.Addr) family {
 // input for nft -f, which replaces the previous ruleset atomically. Equal states produce
 // equal rulesets.
 //
-// The rules apply only to forwarded packets. Traffic between the node itself and its pods,
-// such as the kubelet's probes, is always allowed.
+// Connections from the node itself to its pods, such as the kubelet's probes, are always allowed.
 func Compile(s State) string {
 	c := &compiler{State: s.normalized()}
 	for _, d := range directions {
@@ -89,39 +87,35 @@ func (c *compiler) direction(d direction) {
 	}
 	for _, pod := range isolated {
 		of := chainName(d.name+"-of", pod.Namespace, pod.Name)
-		c.chains = append(c.chains, chain{of, append(policies[of], "goto deny")})
+		c.chains = append(c.chains, chain{of, append(policies[of], "drop")})
 	}
-	if len(isolated) > 0 {
-		c.chains = append(c.chains, chain{d.name, c.entry(d, isolated)})
+	if len(isolated) == 0 {
+		return
+	}
+	for _, hook := range d.hooks {
+		c.chains = append(c.chains, chain{d.name + "-" + hook, entry(d, hook, isolated)})
 	}
 }
 
 // entry returns the rules that dispatch packets to the chains of the pods.
-func (c *compiler) entry(d direction, isolated []Pod) []string {
+func entry(d direction, hook string, isolated []Pod) []string {
 	rules := []string{
-		fmt.Sprintf("type filter hook forward priority %s; policy accept;", d.priority),
-		"meta l4proto { icmp, icmpv6 } ct state related accept",
+		fmt.Sprintf("type filter hook %s priority %s; policy accept;", hook, d.priority),
+		"ct state established,related accept",
+		"icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept",
 	}
 	for _, f := range families {
-		var addresses, selfPairs, jumps []string
+		var jumps []string
 		for _, pod := range isolated {
 			for _, a := range pod.Addresses {
-				if familyOf(a) != f {
-					continue
+				if familyOf(a) == f {
+					jumps = append(jumps, fmt.Sprintf("%s : goto %s", a, chainName(d.name+"-of", pod.Namespace, pod.Name)))
 				}
-				addresses = append(addresses, a.String())
-				selfPairs = append(selfPairs, fmt.Sprintf("%s . %s", a, a))
-				jumps = append(jumps, fmt.Sprintf("%s : goto %s", a, chainName(d.name+"-of", pod.Namespace, pod.Name)))
 			}
 		}
-		if len(jumps) == 0 {
-			continue
+		if len(jumps) > 0 {
+			rules = append(rules, fmt.Sprintf("%s %s vmap {\n      %s\n    }", f.name, d.own, strings.Join(jumps, ",\n      ")))
 		}
-		rules = append(rules,
-			fmt.Sprintf("ct state invalid,untracked %s %s { %s } drop", f.name, d.header, list(addresses)),
-			// A pod may connect to itself through its Service.
-			fmt.Sprintf("ct original %[1]s saddr . ct reply %[1]s saddr { %[2]s } accept", f.name, list(selfPairs)),
-			fmt.Sprintf("%s %s saddr vmap {\n      %s\n    }", d.own, f.name, strings.Join(jumps, ",\n      ")))
 	}
 	return rules
 }
@@ -176,7 +170,7 @@ func (c *compiler) peerMatches(d direction, namespace string, peers []networking
 	pods := c.peers(namespace, peers)
 	for _, f := range families {
 		if addresses := addressesOf(pods, f); len(addresses) > 0 {
-			matches = append(matches, match{f.name, fmt.Sprintf("%s %s saddr @%s", d.peer, f.name, c.set(f, addresses))})
+			matches = append(matches, match{f.name, fmt.Sprintf("%s %s @%s", f.name, d.peer, c.set(f, addresses))})
 		}
 	}
 	for _, p := range peers {
@@ -193,13 +187,13 @@ func blockMatch(d direction, block *networkingv1.IPBlock) []match {
 		return nil // the API server rejects invalid blocks
 	}
 	f := familyOf(cidr.Addr()).name
-	text := fmt.Sprintf("%s %s saddr %s", d.peer, f, cidr.Masked())
+	text := fmt.Sprintf("%s %s %s", f, d.peer, cidr.Masked())
 	for _, except := range block.Except {
 		hole, err := netip.ParsePrefix(except)
 		if err != nil {
 			return nil
 		}
-		text += fmt.Sprintf(" %s %s saddr != %s", d.peer, f, hole.Masked())
+		text += fmt.Sprintf(" %s %s != %s", f, d.peer, hole.Masked())
 	}
 	return []match{{f, text}}
 }

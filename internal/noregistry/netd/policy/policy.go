@@ -33,10 +33,8 @@ type Pod struct {
 	Addresses             []netip.Addr
 	// Ports are the pod's named ports.
 	Ports []Port
-	// FromNode: the node itself assigned the addresses. If two pods have the same address, it
-	// belongs to the one with FromNode, otherwise to the one that was created later.
-	FromNode bool
-	Created  time.Time
+	// Created decides between two pods with the same address: it belongs to the later one.
+	Created time.Time
 }
 
 // Port is a named port of a pod.
@@ -88,12 +86,7 @@ func namedPorts(p *corev1.Pod) []Port {
 // normalized returns the state in a fixed order, with each address assigned to only one pod.
 func (s State) normalized() State {
 	s.Pods = slices.Clone(s.Pods)
-	slices.SortStableFunc(s.Pods, func(a, b Pod) int {
-		if a.FromNode != b.FromNode {
-			return map[bool]int{true: -1, false: 1}[a.FromNode]
-		}
-		return b.Created.Compare(a.Created)
-	})
+	slices.SortStableFunc(s.Pods, func(a, b Pod) int { return b.Created.Compare(a.Created) })
 	taken := map[netip.Addr]bool{}
 	for i := range s.Pods {
 		var own []netip.Addr

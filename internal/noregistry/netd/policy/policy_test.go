@@ -145,10 +145,10 @@ func TestOverlappingPortsAreJoined(t *testing.T) {
 	text := func(ports ...networkingv1.NetworkPolicyPort) string { return portMatches(ports, nil)[0].text }
 	require.Equal(
 		t,
-		"ct direction original tcp dport { 80-95, 443 }",
+		"tcp dport { 80-95, 443 }",
 		text(number(443), number(85, 95), number(80, 90), number(82)),
 	)
-	require.Equal(t, "ct direction original tcp dport { 80-82 }", text(number(80), number(81), number(82)))
+	require.Equal(t, "tcp dport { 80-82 }", text(number(80), number(81), number(82)))
 	require.Equal(t, "meta l4proto tcp", text(number(80), networkingv1.NetworkPolicyPort{}), "every port of the protocol")
 }
 

@@ -47,31 +47,25 @@ func portMatches(ports []networkingv1.NetworkPolicyPort, answering []Pod) []matc
 	}
 	var matches []match
 	for _, protocol := range protocols {
-		for _, text := range numberMatches(protocol, numbers[protocol]) {
-			matches = append(matches, match{"", text})
+		if len(numbers[protocol]) > 0 {
+			matches = append(matches, match{"", numberMatch(protocol, numbers[protocol])})
 		}
 	}
 	return append(matches, nameMatches(named, answering)...)
 }
 
-// numberMatches returns matches for a protocol's ports, one for each direction of packets.
-func numberMatches(protocol corev1.Protocol, spans []span) []string {
-	if len(spans) == 0 {
-		return nil
-	}
+// numberMatch returns the match for a protocol's ports.
+func numberMatch(protocol corev1.Protocol, spans []span) string {
 	name := strings.ToLower(string(protocol))
 	merged := merge(spans)
 	if merged[0] == (span{0, 65535}) {
-		return []string{"meta l4proto " + name}
+		return "meta l4proto " + name
 	}
 	words := make([]string, len(merged))
 	for i, s := range merged {
 		words[i] = s.String()
 	}
-	return []string{
-		fmt.Sprintf("ct direction original %s dport { %s }", name, list(words)),
-		fmt.Sprintf("ct direction reply %s sport { %s }", name, list(words)),
-	}
+	return fmt.Sprintf("%s dport { %s }", name, list(words))
 }
 
 // merge joins overlapping spans, which nftables rejects in a set.
@@ -125,12 +119,8 @@ func nameMatches(named []networkingv1.NetworkPolicyPort, answering []Pod) []matc
 		for _, a := range slices.Compact(addresses) {
 			words = append(words, a.String())
 		}
-		for _, port := range numberMatches(n.protocol, []span{{n.port, n.port}}) {
-			matches = append(
-				matches,
-				match{n.family.name, fmt.Sprintf("ct reply %s saddr { %s } %s", n.family.name, list(words), port)},
-			)
-		}
+		port := numberMatch(n.protocol, []span{{n.port, n.port}})
+		matches = append(matches, match{n.family.name, fmt.Sprintf("%s daddr { %s } %s", n.family.name, list(words), port)})
 	}
 	return matches
 }

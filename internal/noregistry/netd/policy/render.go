@@ -10,14 +10,6 @@ import (
 // Table is the name of the table with the rules, in the family inet.
 const Table = "netd-policies"
 
-// deny rejects packets instead of dropping them, so that clients fail at once and open connections
-// end on both sides.
-const deny = `  chain deny {
-    meta l4proto tcp reject with tcp reset
-    reject with icmpx admin-prohibited
-  }
-`
-
 // render returns the ruleset. The first line creates the table if necessary, because deleting a
 // missing table fails.
 func (c *compiler) render() string {
@@ -30,7 +22,6 @@ func (c *compiler) render() string {
 	for i, content := range c.sets {
 		fmt.Fprintf(&b, "  set %s {\n    %s\n  }\n", setName(i), content)
 	}
-	b.WriteString(deny)
 	for _, chain := range c.chains {
 		fmt.Fprintf(&b, "  chain %s {\n", chain.name)
 		for _, rule := range chain.rules {

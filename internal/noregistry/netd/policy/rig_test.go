@@ -224,31 +224,22 @@ func serve(t *testing.T, ns netns.NsHandle) {
 	})
 }
 
-// open connects and exchanges a word; it returns nil if that fails.
-func (r *rig) open(from, network, to string) net.Conn {
+// open connects and exchanges a word.
+func (r *rig) open(from, network, to string, timeout time.Duration) (conn net.Conn, err error) {
 	r.t.Helper()
-	var conn net.Conn
 	within(r.t, r.hosts[from].ns, func() error {
-		c, err := net.DialTimeout(network, to, time.Second)
-		if err != nil {
-			return nil //nolint:nilerr // a refused connection is a valid result
-		}
-		conn = c
+		conn, err = net.DialTimeout(network, to, timeout)
 		return nil
 	})
-	if conn == nil {
-		return nil
+	if err != nil {
+		return nil, err
 	}
 	r.t.Cleanup(func() { _ = conn.Close() })
-	if speak(conn) != nil {
-		_ = conn.Close()
-		return nil
-	}
-	return conn
+	return conn, speak(conn, timeout)
 }
 
-func speak(c net.Conn) error {
-	_ = c.SetDeadline(time.Now().Add(time.Second))
+func speak(c net.Conn, timeout time.Duration) error {
+	_ = c.SetDeadline(time.Now().Add(timeout))
 	if _, err := c.Write([]byte("word")); err != nil {
 		return err
 	}

@@ -1,11 +1,12 @@
 package policy
 
 import (
-	"fmt"
 	"net"
 	"net/netip"
+	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -74,9 +75,10 @@ func TestSemantics(t *testing.T) {
 			shut: []string{
 				"red/a > red/b:80", "red/a > blue/a:80", "red/a > blue/far:80", "red/a > outside:80", "red/a > outside:80/udp",
 			}},
-		{name: "the node and its pods always reach each other, and a pod itself",
+		{name: "the node always reaches its pods, and a pod itself",
 			policies: []string{denyIn, denyOut},
-			open:     []string{"node > red/a:80", "node > red/a:80/udp", "red/a > node:80", "red/a > red/a:80"}},
+			open:     []string{"node > red/a:80", "node > red/a:80/udp", "red/a > red/a:80"},
+			shut:     []string{"red/a > node:80"}},
 		{name: "an empty rule allows everything",
 			policies: []string{denyIn, in("{}")},
 			open:     []string{"red/b > red/a:80", "outside > red/a:81", "blue/far > red/a:80/udp"},
@@ -203,18 +205,23 @@ func TestSemantics(t *testing.T) {
 					continue
 				}
 				for _, probe := range c.open {
-					require.NotNil(t, r.probe(probe, f), "IPv%s %s is open\n%s", f, probe, Compile(s))
+					_, err := r.probe(probe, f, answerTimeout)
+					require.NoError(t, err, "IPv%s %s is open\n%s", f, probe, Compile(s))
 				}
 				for _, probe := range c.shut {
-					require.Nil(t, r.probe(probe, f), "IPv%s %s is shut\n%s", f, probe, Compile(s))
+					_, err := r.probe(probe, f, dropTimeout)
+					require.True(t, os.IsTimeout(err), "IPv%s %s is dropped: %v\n%s", f, probe, err, Compile(s))
 				}
 			}
 		})
 	}
 }
 
+// A busy machine can make an answer late, but cannot make a dropped packet arrive.
+const answerTimeout, dropTimeout = 10 * time.Second, 50 * time.Millisecond
+
 // probe tries a connection: "from > to:port" or "from > to:port/udp".
-func (r *rig) probe(text, f string) net.Conn {
+func (r *rig) probe(text, f string, timeout time.Duration) (net.Conn, error) {
 	r.t.Helper()
 	from, to, found := strings.Cut(text, " > ")
 	require.True(r.t, found, text)
@@ -226,7 +233,7 @@ func (r *rig) probe(text, f string) net.Conn {
 	}
 	name, port, found := strings.Cut(to, ":")
 	require.True(r.t, found, text)
-	return r.open(from, network+f, net.JoinHostPort(r.addressOf(name, f).String(), port))
+	return r.open(from, network+f, net.JoinHostPort(r.addressOf(name, f).String(), port), timeout)
 }
 
 func (r *rig) addressOf(name, f string) netip.Addr {
@@ -241,43 +248,15 @@ func (r *rig) addressOf(name, f string) netip.Addr {
 	return h.six
 }
 
-func TestAConnectionEndsWhenAPolicyStartsToForbidIt(t *testing.T) {
-	const (
-		ingress = "metadata: {name: deny, namespace: red}\nspec: {podSelector: {}, policyTypes: [Ingress]}"
-		egress  = "metadata: {name: deny, namespace: red}\nspec: {podSelector: {}, policyTypes: [Egress]}"
-	)
-	for _, c := range []struct{ name, probe, deny string }{
-		{"at the pod that answers", "blue/a > red/a:80", ingress},
-		{"at the pod that opened it", "red/b > blue/a:80", egress},
-		{"through a Service", "blue/a > service:80", ingress},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			r, s := newTestCluster(t)
-			other := r.probe("red/b > blue/far:81", "4")
-			require.NotNil(t, other)
-			conn := r.probe(c.probe, "4")
-			require.NotNil(t, conn)
-			s.Policies = policies(t, c.deny)
-			r.apply(Compile(s))
-			err := speak(conn)
-			require.Error(t, err)
-			require.Contains(t, fmt.Sprint(err), "reset", "the client gets a reset and does not hang")
-			s.Policies = policies(t, strings.ReplaceAll(c.deny, "podSelector: {}", "podSelector: {matchLabels: {pod: none}}"))
-			r.apply(Compile(s))
-			require.NotNil(t, r.probe(c.probe, "4"), "allowed again")
-		})
+func TestCompile_JudgesOnlyNewConnections(t *testing.T) {
+	for _, probe := range []string{"blue/a > red/a:80", "red/b > blue/a:80", "blue/a > service:80"} {
+		r, s := newTestCluster(t)
+		conn, err := r.probe(probe, "4", answerTimeout)
+		require.NoError(t, err, probe)
+		s.Policies = policies(t, "metadata: {name: deny, namespace: red}\nspec: {policyTypes: [Ingress, Egress]}")
+		r.apply(Compile(s))
+		require.NoError(t, speak(conn, answerTimeout), probe)
+		_, err = r.probe(probe, "4", dropTimeout)
+		require.True(t, os.IsTimeout(err), "%s: %v", probe, err)
 	}
-}
-
-func TestAConnectionThatStaysAllowedStays(t *testing.T) {
-	r, s := newTestCluster(t)
-	conn := r.probe("red/b > red/a:80", "4")
-	require.NotNil(t, conn)
-	s.Policies = policies(t, `metadata: {name: p, namespace: red}
-spec: {podSelector: {}, policyTypes: [Ingress, Egress],
-  ingress: [{from: [{podSelector: {}}], ports: [{port: 80}]}], egress: [{to: [{podSelector: {}}]}]}`)
-	r.apply(Compile(s))
-	require.NoError(t, speak(conn))
-	r.apply(Compile(s))
-	require.NoError(t, speak(conn))
 }

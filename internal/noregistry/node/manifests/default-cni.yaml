@@ -92,8 +92,6 @@ spec:
         volumeMounts:
         - name: cni-cfg
           mountPath: /etc/cni/net.d
-        - name: netd
-          mountPath: /run/netd
         - name: xtables-lock
           mountPath: /run/xtables.lock
           readOnly: false
@@ -112,10 +110,6 @@ spec:
       - name: cni-cfg
         hostPath:
           path: /etc/cni/net.d
-      - name: netd
-        hostPath:
-          path: /run/netd
-          type: DirectoryOrCreate
       - name: xtables-lock
         hostPath:
           path: /run/xtables.lock
