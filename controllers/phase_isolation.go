@@ -28,9 +28,9 @@ import (
 // reconcileIsolation applies the environment's network policies. In a new environment an error ends the
 // reconcile, so that no workload starts without them.
 func (r *Reconciler) reconcileIsolation(ctx context.Context, s *scope) (result, error) {
-	err := r.isolate(ctx, s)
+	found, err := r.isolate(ctx, s)
 	if err == nil {
-		return result{}, nil
+		return found, nil
 	}
 	etcd, readErr := r.statefulSet(ctx, s.env.Namespace, naming.StatefulSet(naming.Etcd))
 	if readErr != nil || etcd == nil {
@@ -39,15 +39,23 @@ func (r *Reconciler) reconcileIsolation(ctx context.Context, s *scope) (result, 
 	return result{}, err
 }
 
-func (r *Reconciler) isolate(ctx context.Context, s *scope) error {
+func (r *Reconciler) isolate(ctx context.Context, s *scope) (result, error) {
+	var found result
 	around, err := r.around.get(ctx, r.Direct, r.now())
 	if err != nil {
-		return err
+		return found, err
+	}
+	if r.Local { // on a shared cluster, another tenant's pod could get a member's address
+		list := &corev1.PodList{}
+		if err := r.List(ctx, list, client.InNamespace(s.env.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+			return found, fmt.Errorf("list the pods: %w", err)
+		}
+		around.Members, found.requeue = r.addresses.Update(s.env.Namespace, list.Items, r.now())
 	}
 	if err := r.applyAll(ctx, s, isolation.Policies(s.env, around)); err != nil {
-		return err
+		return found, err
 	}
-	return r.removePolicies(ctx, s)
+	return found, r.removePolicies(ctx, s)
 }
 
 // removePolicies removes the policies of apps that are no longer in the spec.

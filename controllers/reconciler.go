@@ -35,6 +35,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/eventlog"
+	"github.com/paws360/pawskind/internal/operator/isolation"
 	"github.com/paws360/pawskind/internal/operator/observer"
 )
 
@@ -87,6 +88,7 @@ type Reconciler struct {
 	applier      *applier
 	certificates certificateMemory
 	around       surroundings
+	addresses    isolation.AddressBook
 	roles        roleMemory
 	bootstraps   bootstrapMemory
 	parity       parityMemory
@@ -162,6 +164,7 @@ func (r *Reconciler) forget(key types.NamespacedName) {
 	r.applier.forget(key.Namespace)
 	r.certificates.forget(key)
 	r.roles.forget(key.Namespace)
+	r.addresses.Forget(key.Namespace)
 }
 
 // runPhases runs all phases and collects their results in the scope. A blocked error ends it early.

@@ -33,6 +33,8 @@ type Cluster struct {
 	// API are the addresses of the API server itself, not of its Service: policies apply to the final destination of a
 	// packet.
 	API []Address
+	// Members are addresses by component, from an AddressBook. They may connect wherever the component may.
+	Members map[string][]string
 }
 
 // Address is an address with a port.
@@ -53,7 +55,8 @@ func Policies(env *v1alpha1.PawsEnvironment, cluster Cluster) []runtime.ApplyCon
 			if f.to == of && f.from.reachable(cluster) {
 				in = true
 				spec.WithIngress(networkingac.NetworkPolicyIngressRule().
-					WithFrom(f.from.reach(env, cluster)...).WithPorts(portRules(f.ports)...))
+					WithFrom(f.from.reach(env, cluster)...).WithFrom(f.from.byAddress(cluster)...).
+					WithPorts(portRules(f.ports)...))
 			}
 			if f.from == of && f.to.reachable(cluster) {
 				out = true

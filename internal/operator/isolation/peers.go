@@ -85,6 +85,18 @@ func (p peer) reach(
 	return one(networkingac.NetworkPolicyPeer().WithPodSelector(p.selector(env)))
 }
 
+// byAddress returns the peer's members by their addresses.
+func (p peer) byAddress(cluster Cluster) []*networkingac.NetworkPolicyPeerApplyConfiguration {
+	if p.kind != component {
+		return nil
+	}
+	var list []Address
+	for _, ip := range cluster.Members[p.name] {
+		list = append(list, Address{IP: ip})
+	}
+	return addresses(list)
+}
+
 // reachable reports whether a rule can describe the peer. Without the API server's addresses the list of peers would be
 // empty, which allows everything. Without the pods' ranges, "outside" would include all pods.
 func (p peer) reachable(cluster Cluster) bool {

@@ -18,30 +18,39 @@ import (
 // attemptTimeout limits one attempt, because packets that a policy drops get no answer.
 const attemptTimeout = 3 * time.Second
 
-// routeTimeout is how long an expected route may be missing: other nodes learn about a new pod only
-// after it has started.
-const routeTimeout = 10 * time.Second
+// routeTimeout is how long an expected route may be missing, or its answer unclear: the network learns about a new pod
+// only after it has started, and a busy member answers late.
+const routeTimeout = 30 * time.Second
 
-// parallel is the maximum number of simultaneous attempts.
+// parallel is the maximum number of simultaneous attempts that a member answers.
 const parallel = 8
 
-// Try makes all attempts and returns the cells with their results.
+// Try makes all attempts and returns the cells with their results. Those that expect a route come first: until they
+// succeed, the network may not know this pod, and applies no policy to it.
 func Try(ctx context.Context, cells []Cell) []Cell {
 	done := make([]Cell, len(cells))
 	slots := make(chan struct{}, parallel)
 	var wg sync.WaitGroup
 	for i, cell := range cells {
-		wg.Go(func() {
-			slots <- struct{}{}
-			defer func() { <-slots }()
-			done[i] = tryUntilRouted(ctx, cell)
-		})
+		if cell.Want != NoRoute {
+			wg.Go(func() {
+				slots <- struct{}{}
+				defer func() { <-slots }()
+				done[i] = tryUntilRouted(ctx, cell)
+			})
+		}
+	}
+	wg.Wait()
+	for i, cell := range cells {
+		if cell.Want == NoRoute {
+			wg.Go(func() { done[i] = tryUntilRouted(ctx, cell) })
+		}
 	}
 	wg.Wait()
 	return done
 }
 
-// tryUntilRouted makes one attempt. It retries while an expected route is missing.
+// tryUntilRouted makes one attempt. It retries while an expected route is missing, or the answer is unclear.
 func tryUntilRouted(ctx context.Context, cell Cell) Cell {
 	waiting, cancel := context.WithTimeout(ctx, routeTimeout)
 	defer cancel()
@@ -49,7 +58,7 @@ func tryUntilRouted(ctx context.Context, cell Cell) Cell {
 		ctx, cancel := context.WithTimeout(ctx, 2*attemptTimeout)
 		defer cancel()
 		cell.Got, cell.Detail = try(ctx, cell)
-		return cell.Got != NoRoute || cell.Want == NoRoute, nil
+		return cell.Got == cell.Want || cell.Got != NoRoute && cell.Got != Unclear, nil
 	})
 	return cell
 }

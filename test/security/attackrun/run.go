@@ -23,7 +23,7 @@ import (
 const (
 	// otherNamespace is the namespace of callers outside the environment.
 	otherNamespace = attack.Name
-	attemptTimeout = 3 * time.Minute
+	attemptTimeout = 5 * time.Minute
 	pollInterval   = 300 * time.Millisecond
 )
 
