@@ -41,6 +41,9 @@ func (r *Reconciler) reconcileIsolation(ctx context.Context, s *scope) (result, 
 
 func (r *Reconciler) isolate(ctx context.Context, s *scope) (result, error) {
 	var found result
+	if r.WithoutPolicies {
+		return found, r.removePolicies(ctx, s, nil)
+	}
 	around, err := r.around.get(ctx, r.Direct, r.now())
 	if err != nil {
 		return found, err
@@ -55,11 +58,11 @@ func (r *Reconciler) isolate(ctx context.Context, s *scope) (result, error) {
 	if err := r.applyAll(ctx, s, isolation.Policies(s.env, around)); err != nil {
 		return found, err
 	}
-	return found, r.removePolicies(ctx, s)
+	return found, r.removePolicies(ctx, s, isolation.Names(s.env))
 }
 
-// removePolicies removes the policies of apps that are no longer in the spec.
-func (r *Reconciler) removePolicies(ctx context.Context, s *scope) error {
+// removePolicies removes all but the wanted policies, such as those of apps that are no longer in the spec.
+func (r *Reconciler) removePolicies(ctx context.Context, s *scope, wanted []string) error {
 	kind := networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(networkingv1.SchemeGroupVersion.WithKind("NetworkPolicyList"))
@@ -67,7 +70,6 @@ func (r *Reconciler) removePolicies(ctx context.Context, s *scope) error {
 		client.MatchingLabels(naming.Selector(s.env, isolation.Component))); err != nil {
 		return fmt.Errorf("list the network policies: %w", err)
 	}
-	wanted := isolation.Names(s.env)
 	for _, p := range list.Items {
 		if slices.Contains(wanted, p.Name) || !metav1.IsControlledBy(&p, s.env) {
 			continue

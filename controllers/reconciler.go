@@ -84,6 +84,8 @@ type Reconciler struct {
 	Digest string
 	// Local marks a cluster in which faults may be injected.
 	Local bool
+	// WithoutPolicies removes the NetworkPolicies, for a network that blocks what they allow.
+	WithoutPolicies bool
 
 	applier      *applier
 	certificates certificateMemory

@@ -130,6 +130,11 @@ const (
 	ReasonPoliciesEnforced = "PoliciesEnforced"
 	// ReasonPoliciesNotEnforced surfaces when such a connection succeeded.
 	ReasonPoliciesNotEnforced = "PoliciesNotEnforced"
+	// ReasonAllowedTrafficBlocked surfaces when the network drops connections
+	// that the policies allow.
+	ReasonAllowedTrafficBlocked = "AllowedTrafficBlocked"
+	// ReasonPoliciesOff surfaces when the operator runs without policies.
+	ReasonPoliciesOff = "PoliciesOff"
 )
 
 // Reasons of Reconciling, Stalled and Degraded.

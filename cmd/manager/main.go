@@ -49,6 +49,7 @@ func run() error {
 		"namespace of the leader election (default: the manager's own)",
 	)
 	local := flag.Bool("local", false, "mark the cluster as local, which allows faults")
+	policies := flag.Bool("network-policies", true, "keep NetworkPolicies; false removes those of all environments")
 	logging := zap.Options{}
 	logging.BindFlags(flag.CommandLine)
 	flag.Parse()
@@ -66,7 +67,13 @@ func run() error {
 	if err != nil {
 		return fmt.Errorf("set up: %w", err)
 	}
-	return start(mgr, *api, *probes, ownNamespace(*namespace), *local)
+	return start(mgr, settings{*api, *probes, ownNamespace(*namespace), *local, *policies})
+}
+
+// settings are the flags that start needs.
+type settings struct {
+	api, probes, namespace string
+	local, policies        bool
 }
 
 // ownNamespace returns the manager's namespace, which contains the token of the query API.
@@ -77,19 +84,20 @@ func ownNamespace(namespace string) string {
 	return namespace
 }
 
-func start(mgr manager.Manager, api, probes, namespace string, local bool) error {
+func start(mgr manager.Manager, s settings) error {
 	members := observer.New(mgr.GetClient(), mgr.GetAPIReader())
+	members.Isolation.Off = !s.policies
 	reconciler := &controllers.Reconciler{
 		Client: mgr.GetClient(), Direct: mgr.GetAPIReader(),
 		Recorder: eventlog.Recorder{EventRecorder: mgr.GetEventRecorder("pawskind")},
-		Images:   images(), Digest: os.Getenv(naming.OperatorDigest), Local: local,
+		Images:   images(), Digest: os.Getenv(naming.OperatorDigest), Local: s.local, WithoutPolicies: !s.policies,
 		Observer: members, Watcher: observer.NewWatcher(members),
 	}
 	if err := reconciler.SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("set up the controller: %w", err)
 	}
 	token := func(ctx context.Context) (string, error) {
-		return queryapi.EnsureToken(ctx, mgr.GetAPIReader(), mgr.GetClient(), namespace)
+		return queryapi.EnsureToken(ctx, mgr.GetAPIReader(), mgr.GetClient(), s.namespace)
 	}
 	if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { // the CLI reads the token
 		_, err := token(ctx)
@@ -98,12 +106,12 @@ func start(mgr manager.Manager, api, probes, namespace string, local bool) error
 		return fmt.Errorf("set up the token: %w", err)
 	}
 	if err := mgr.Add(
-		&queryapi.Server{Address: api, Reader: mgr.GetClient(), Observer: members, Version: version, Token: token},
+		&queryapi.Server{Address: s.api, Reader: mgr.GetClient(), Observer: members, Version: version, Token: token},
 	); err != nil {
 		return fmt.Errorf("set up the query API: %w", err)
 	}
 	if err := mgr.Add(&selfcheck.Server{
-		Address: probes, Version: version, Now: time.Now,
+		Address: s.probes, Version: version, Now: time.Now,
 		Kubernetes: func(ctx context.Context) error {
 			return mgr.GetAPIReader().List(ctx, &v1alpha1.PawsEnvironmentList{}, client.Limit(1))
 		},

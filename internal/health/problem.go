@@ -21,6 +21,9 @@ func (r *Report) Problem() error {
 	if r.Overall == v1alpha1.Healthy {
 		return nil
 	}
+	if p := r.Isolation.Blocked(); p != nil {
+		return p
+	}
 	worst := r.worstComponent()
 	if worst == nil {
 		return problem.New(problem.EnvironmentUnhealthy, "%s", r.Synchronous.Message)
@@ -37,6 +40,14 @@ func (r *Report) Problem() error {
 		what += "; " + members
 	}
 	return problem.New(code, "%s", what)
+}
+
+// Blocked returns a problem if the network blocks allowed connections, and otherwise nil.
+func (i Isolation) Blocked() *problem.Problem {
+	if i.Reason != v1alpha1.ReasonAllowedTrafficBlocked {
+		return nil
+	}
+	return problem.New(problem.NetBlocked, "%s", i.Message)
 }
 
 // worstComponent returns the first component that does not work, or else the first that is degraded.

@@ -66,6 +66,7 @@ const (
 	PortInUse   Code = "ERR_NET_001"
 	Unreachable Code = "ERR_NET_002"
 	NotIsolated Code = "ERR_NET_003"
+	NetBlocked  Code = "ERR_NET_004"
 
 	ImageUnavailable     Code = "ERR_IMAGE_001"
 	ImageNotLoaded       Code = "ERR_IMAGE_002"

@@ -167,6 +167,9 @@ var registry = map[Code]Entry{
 	NotIsolated: {"NETWORK", ExitNetwork,
 		"The cluster's network does not enforce NetworkPolicies. This is a warning.",
 		"Use a node image whose network enforces them: docs/security.md says which"},
+	NetBlocked: {"NETWORK", ExitNetwork,
+		"The cluster's network blocks connections that the NetworkPolicies allow.",
+		"Start without policies: add networkPolicies: false to pawskind.yaml, and run pawskind up"},
 
 	ImageUnavailable: {"IMAGES", ExitGeneral,
 		"An image is missing and can neither be pulled nor built.",

@@ -76,6 +76,8 @@ type Config struct {
 	// AuditPolicy is the absolute path of an audit policy for the API server. If empty, there is no
 	// audit log.
 	AuditPolicy string
+	// WithoutPolicies is set for networkPolicies: false.
+	WithoutPolicies bool
 	// Source is the absolute path of a checkout to build images from. Empty if there is none.
 	Source string
 	// SourceIgnored is the line of pawskind.yaml that names a source. It has no effect, because a cloned repository could
@@ -238,6 +240,14 @@ func Settings() []Setting {
 			"file of an audit policy, for a cluster whose API server keeps an audit log",
 			func(c *Config) *string { return &c.AuditPolicy },
 		),
+		{
+			Key: "networkPolicies", Help: "false runs without NetworkPolicies, for a network that blocks what they allow",
+			set: func(c *Config, v string) error {
+				c.WithoutPolicies = v == "false"
+				return oneOf("true", "false")(v)
+			},
+			get: func(c *Config) string { return strconv.FormatBool(!c.WithoutPolicies) },
+		},
 		path("source", "checkout from which images can be built", func(c *Config) *string { return &c.Source }),
 		{
 			Key: "timeout", Help: "how long to wait for a healthy environment",

@@ -90,6 +90,9 @@ func ok(t *testing.T, args ...string) result {
 	return r
 }
 
+// longTimeout limits a wait whose duration the test does not judge.
+const longTimeout = 3 * time.Minute
+
 // eventually polls a condition until it is true, with a timeout.
 func eventually(t *testing.T, within time.Duration, what string, check func() bool) {
 	t.Helper()

@@ -35,12 +35,15 @@ func TestServicesWorkAsInCompose(t *testing.T) {
 	defer kubectl(t, "-n", "paws360", "delete", "service", "all-ports")
 	address := kubectl(t, "-n", "paws360", "get", "service", "all-ports", "-o", "jsonpath={.spec.clusterIP}")
 	for _, port := range []string{"80", "26379"} {
-		eventually(t, 10*time.Second, "port "+port+" is reachable", func() bool {
+		eventually(t, longTimeout, "port "+port+" is reachable", func() bool {
 			connect := "</dev/tcp/" + address + "/" + port
 			return exec.CommandContext(t.Context(), engineName, "exec", node, "bash", "-c", connect).Run() == nil
 		})
 	}
-	require.Contains(t, inPod(t, "patroni-1", "getent", "ahosts", "all_ports"), address)
+	eventually(t, longTimeout, "the name with an underscore resolves", func() bool {
+		out, _ := tryKubectl(t, "-n", "paws360", "exec", "patroni-1", "--", "getent", "ahosts", "all_ports")
+		return strings.Contains(out, address)
+	})
 }
 
 // During a failover, clients try the next address as soon as one refuses the connection. The
@@ -60,7 +63,7 @@ for _ in range(30):
 	kubectl(t, "-n", "paws360", "create", "service", "clusterip", "nobody", "--tcp=5432")
 	defer kubectl(t, "-n", "paws360", "delete", "service", "nobody")
 	refused := strings.TrimSpace(strings.Repeat("refused\n", 30))
-	eventually(t, 30*time.Second, "the Service without endpoints refuses", func() bool {
+	eventually(t, longTimeout, "the Service without endpoints refuses", func() bool {
 		return inPod(t, "patroni-1", "python3", "-c", attempts, "nobody") == refused
 	})
 	const deletedPod = "10.244.255.250"
@@ -70,51 +73,66 @@ for _ in range(30):
 // The operator has tested the enforcement and reports it.
 func TestTheNetworkEnforcesPolicies(t *testing.T) {
 	in(t, alone)
-	condition := kubectl(t, "-n", "paws360", "get", "pawsenv", "paws360", "-o",
-		`jsonpath={.status.conditions[?(@.type=="NetworkIsolated")].reason}`)
-	require.Equal(t, v1alpha1.ReasonPoliciesEnforced, condition)
+	eventually(t, longTimeout, "the operator has a verdict", func() bool {
+		h, _ := report(t)
+		return h.Isolation.Reason == v1alpha1.ReasonPoliciesEnforced && reasonOf(t, "NetworkIsolated") == h.Isolation.Reason
+	})
 	require.Contains(t, ok(t, "health", "--verbose").stdout, "Network policies: the cluster's network enforces")
 }
 
-// A force-deleted pod disappears from the API at once, but runs for 2 s more. A leader needs its
-// network in this time to release its lock. Here such a pod sends the seconds that have passed.
-func TestForceDeletedPod_KeepsItsNetwork(t *testing.T) {
-	in(t, adds)
-	kubectl(t, "create", "namespace", "farewell")
-	defer kubectl(t, "delete", "namespace", "farewell", "--wait=false")
-	image := kubectl(t, "-n", "paws360", "get", "pod", "patroni-1", "-o", "jsonpath={.spec.containers[0].image}")
-	listens := `import socketserver
-class Lines(socketserver.StreamRequestHandler):
-    def handle(self):
-        print(self.rfile.readline().decode(), end="", flush=True)
-socketserver.ThreadingTCPServer(("", 7000), Lines).serve_forever()`
-	speaks := `say() { echo "$1" 2>/dev/null >"/dev/tcp/${LISTENER}/7000"; }
-farewell() {
-  began=${EPOCHREALTIME/./}
-  while :; do say "farewell $(((${EPOCHREALTIME/./} - began) / 1000000))"; sleep 0.1; done
-}
-trap farewell TERM
-until say hello; do sleep 0.1; done
-while :; do sleep 0.1; done`
-	kubectl(t, "-n", "farewell", "run", "listener", "--image="+image, "--image-pull-policy=Never", "--command", "--",
-		"python3", "-c", listens)
-	kubectl(t, "-n", "farewell", "wait", "--for=condition=Ready", "pod/listener", "--timeout=1m")
-	apply(t, `
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: {name: listener, namespace: farewell}
-spec:
-  podSelector: {matchLabels: {run: listener}}
-  ingress: [{from: [{podSelector: {matchLabels: {run: speaker}}}]}]`)
-	address := kubectl(t, "-n", "farewell", "get", "pod", "listener", "-o", "jsonpath={.status.podIP}")
-	kubectl(t, "-n", "farewell", "run", "speaker", "--image="+image, "--image-pull-policy=Never",
-		"--env=LISTENER="+address, "--command", "--", "bash", "-c", speaks)
-	heard := func(what string) func() bool {
-		return func() bool { return strings.Contains(kubectl(t, "-n", "farewell", "logs", "listener"), what) }
+// connectFromPod succeeds if the pod with the UID $1 can connect to the address $2 and the port $3.
+const connectFromPod = `for p in /proc/[0-9]*; do
+  tr _ - <"$p/cgroup" | grep -q "$1" && exec timeout 30 nsenter --net="$p/ns/net" bash -c "</dev/tcp/$2/$3"
+done 2>/dev/null; exit 1`
+
+// A force-deleted pod disappears from the API at once, but runs for seconds more. A leader needs new connections in
+// this time to hand over, also without the operator. The test suspends kubelet, so that the pods run until it is done.
+func TestForceDeletedMember_ReachesItsPeers(t *testing.T) {
+	in(t, alone)
+	addressOf := func(pod string) string {
+		return kubectl(t, "-n", "paws360", "get", "pod", pod, "-o", "jsonpath={.status.podIP}")
 	}
-	eventually(t, time.Minute, "the speaker reaches the listener", heard("hello"))
-	kubectl(t, "-n", "farewell", "delete", "pod", "speaker", "--force", "--grace-period=0")
-	eventually(t, 10*time.Second, "the speaker reaches the listener one second after its deletion", heard("farewell 1"))
+	standby, ids := anyReplica(t), podIDs(t)
+	peers := map[string]map[string]string{
+		standby:   {"2379": addressOf("etcd-1"), "8008": addressOf(leaderNow(t))},
+		"redis-3": {"6379": addressOf("redis-1"), "26379": addressOf("sentinel-1")},
+	}
+	onNode(t, "pkill", "-STOP", "-x", "kubelet|manager")
+	defer onNode(t, "pkill", "-CONT", "-x", "kubelet|manager")
+	for pod, addresses := range peers {
+		kubectl(t, "-n", "paws360", "delete", "pod", pod, "--force", "--grace-period=0", "--wait=false")
+		eventually(t, longTimeout, "netd has dropped the rules of "+pod, func() bool {
+			return !strings.Contains(onNode(t, "nft", "list", "ruleset"), "egress-of/paws360/"+pod)
+		})
+		for port, address := range addresses {
+			onNode(t, "bash", "-c", connectFromPod, "bash", ids[pod], address, port)
+		}
+	}
+}
+
+// As on OrbStack, the network drops the answers to pods that have a policy. up says so, and its remedy works.
+func TestUp_ReportsANetworkThatBlocksAllowedTraffic(t *testing.T) {
+	slow(t)
+	in(t, alone)
+	onNode(t, "nft", "add table inet broken; add chain inet broken forward { type filter hook forward priority 0; }; "+
+		"add rule inet broken forward ct direction reply tcp sport 2379 drop")
+	repair := func() { onNode(t, "nft", "add table inet broken; delete table inet broken") }
+	defer repair()
+	eventually(t, longTimeout, "the environment is not ready", func() bool {
+		return statusField(t, `conditions[?(@.type=="Ready")].status`) != "True"
+	})
+	r := pawskind(t, "up", "--yes")
+	require.NotZero(t, r.code)
+	require.Contains(t, r.all(), "ERR_NET_004")
+	require.Contains(t, pawskind(t, "health").all(), "ERR_NET_004")
+
+	repair()
+	policies := func() string { return kubectl(t, "get", "networkpolicies", "--all-namespaces", "-o", "name") }
+	before := policies()
+	require.Contains(t, ok(t, "up", "--yes", "--set", "networkPolicies=false").all(), "NetworkPolicies are switched off")
+	require.Empty(t, policies())
+	ok(t, "up", "--yes")
+	require.Equal(t, before, policies())
 }
 
 // FR-000: the host has only the four published ports and the API server's, all on loopback.

@@ -39,6 +39,8 @@ type Client struct {
 	mapper  *restmapper.DeferredDiscoveryRESTMapper
 	// token is the cached token of the operator's query API.
 	token atomic.Pointer[string]
+	// WithoutPolicies makes Apply delete NetworkPolicies instead of applying them.
+	WithoutPolicies bool
 	// ExplainApp returns why an app that runs cannot become ready, if that is certain. It is optional.
 	ExplainApp func(ctx context.Context, pod *corev1.Pod) string
 }
@@ -98,6 +100,12 @@ func (c *Client) apply(ctx context.Context, object *unstructured.Unstructured) e
 	resource, err := c.resource(object)
 	if err != nil {
 		return err
+	}
+	if c.WithoutPolicies && object.GetKind() == "NetworkPolicy" {
+		if err := resource.Delete(ctx, object.GetName(), metav1.DeleteOptions{}); !apierrors.IsNotFound(err) {
+			return err
+		}
+		return nil
 	}
 	_, err = resource.Apply(ctx, object.GetName(), object, metav1.ApplyOptions{FieldManager: FieldOwner, Force: true})
 	return err

@@ -184,6 +184,9 @@ func (f *follower) poll(ctx context.Context) (*health.Report, error) {
 	if p := stalledProblem(env); p != nil {
 		return nil, p
 	}
+	if p := f.client.blockedProblem(ctx, env); p != nil {
+		return nil, p
+	}
 	if !f.stale {
 		f.onStep(stepFor(env))
 	}

@@ -30,7 +30,7 @@ func configOf(profile string) *project.Config {
 func TestOperator_SetsImages(t *testing.T) {
 	objects, err := Operator(map[string]string{
 		images.Manager: "m:1", images.Etcd: "e:1", images.Postgres("17", false): "p:17", images.Redis: "r:1",
-	}, true)
+	}, Features{Logs: true, NetworkPolicies: true})
 	require.NoError(t, err)
 	for _, o := range objects {
 		if o.GetKind() != "Deployment" {
@@ -73,7 +73,7 @@ func TestOperator_KnowsAllPostgresVersions(t *testing.T) {
 	for _, version := range images.PostgresVersions() {
 		refs[images.Postgres(version, false)] = "image-of-" + version
 	}
-	objects, err := Operator(refs, true)
+	objects, err := Operator(refs, Features{Logs: true, NetworkPolicies: true})
 	require.NoError(t, err)
 	manifests, err := yaml.Marshal(objects)
 	require.NoError(t, err)

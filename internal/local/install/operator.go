@@ -38,11 +38,20 @@ var relatedImages = map[string][]string{
 // collectLogs is the agents' argument for the address of the log search.
 var collectLogs = regexp.MustCompile(`--log-search=\S+`)
 
-// Operator returns the operator's manifests with the given image references. Without logs, the agents collect none.
-func Operator(refs map[string]string, logs bool) ([]*unstructured.Unstructured, error) {
+// localFlag is the line with the operator's last argument.
+var localFlag = regexp.MustCompile(`(?m)^( *- )--local$`)
+
+// Features are the optional parts of the operator and its agents.
+type Features struct{ Logs, NetworkPolicies bool }
+
+// Operator returns the operator's manifests with the given image references.
+func Operator(refs map[string]string, features Features) ([]*unstructured.Unstructured, error) {
 	manifests := config.Manifests()
-	if !logs {
+	if !features.Logs {
 		manifests = collectLogs.ReplaceAll(manifests, []byte("--log-search="))
+	}
+	if !features.NetworkPolicies {
+		manifests = localFlag.ReplaceAll(manifests, []byte("$0\n${1}--network-policies=false"))
 	}
 	return operator(manifests, refs)
 }

@@ -31,7 +31,10 @@ func (s *Start) updateOperator(ctx context.Context) error {
 }
 
 func (s *Start) applyOperator(ctx context.Context) error {
-	objects, err := install.Operator(s.refs, s.Config.Profile != project.ProfileFast)
+	s.client.WithoutPolicies = s.Config.WithoutPolicies
+	objects, err := install.Operator(s.refs, install.Features{
+		Logs: s.Config.Profile != project.ProfileFast, NetworkPolicies: !s.Config.WithoutPolicies,
+	})
 	if err != nil {
 		return err
 	}

@@ -1,28 +1,32 @@
 package isolation
 
 import (
+	"context"
 	"net"
+	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/paws360/pawskind/internal/health"
 )
 
-func TestVerdict(t *testing.T) {
+func TestJudge(t *testing.T) {
+	dropped := Facts{TimedOut, TimedOut}
 	for name, c := range map[string]struct {
-		facts   Facts
-		answers bool
-		want    metav1.ConditionStatus
+		members []Facts
+		want    health.Isolation
 	}{
-		"the forbidden port is closed, and the member answers": {Facts{Tried: true}, true, metav1.ConditionTrue},
-		"the forbidden port is open": {
-			Facts{Tried: true, Reached: true}, true, metav1.ConditionFalse,
-		},
-		"the member does not answer": {Facts{Tried: true}, false, metav1.ConditionUnknown},
-		"there is no member":         {Facts{}, true, metav1.ConditionUnknown},
+		"the forbidden port drops":    {[]Facts{dropped, {Connected, TimedOut}}, enforced},
+		"the forbidden port refuses":  {[]Facts{{Connected, Failed}}, enforced},
+		"the forbidden port is open":  {[]Facts{{Connected, TimedOut}, {Connected, Connected}}, notEnforced},
+		"all allowed ports drop":      {[]Facts{dropped, dropped}, blocked},
+		"a member does not listen":    {[]Facts{dropped, {Failed, TimedOut}}, unknown},
+		"there is no member to probe": {nil, unknown},
 	} {
-		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, Verdict(c.facts, c.answers).Enforced) })
+		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, judge(c.members)) })
 	}
 }
 
@@ -38,21 +42,43 @@ func TestFlows_DoNotOpenTheForbiddenPort(t *testing.T) {
 	}
 }
 
-func TestProbe(t *testing.T) {
+func TestDial(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	now := time.Now()
-	p := NewProber()
-	p.Target = func(string) string { return listener.Addr().String() }
-	p.Now = func() time.Time { return now }
-
-	reached := p.Probe(t.Context(), "ns", time.Second)
-	require.Equal(t, Facts{Tried: true, Reached: true}, reached)
-	p.Keep("ns", reached)
+	address := listener.Addr().String()
+	require.Equal(t, Connected, dial(t.Context(), address))
+	late, cancel := context.WithTimeout(t.Context(), 0)
+	defer cancel()
+	require.Equal(t, TimedOut, dial(late, address))
 	require.NoError(t, listener.Close())
-	require.Equal(t, reached, p.Probe(t.Context(), "ns", time.Second), "the result is cached")
-	now = now.Add(cacheTime)
-	require.Equal(t, Facts{Tried: true}, p.Probe(t.Context(), "ns", time.Second), "the cache has expired")
-	p.Target = func(string) string { return "etcd-1.invalid:2381" }
-	require.Equal(t, Facts{}, p.Probe(t.Context(), "ns", time.Second), "the name does not exist yet")
+	require.Equal(t, Failed, dial(t.Context(), address))
+}
+
+func TestVerdict_ReportsOnlyWhatLasts(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var network Facts
+		now, p := time.Now(), NewProber()
+		p.now = func() time.Time { return now }
+		p.dial = func(_ context.Context, address string) Outcome {
+			if strings.HasSuffix(address, ":2379") {
+				return network.Allowed
+			}
+			return network.Forbidden
+		}
+		after := func(passed time.Duration, f Facts) health.Isolation {
+			now, network = now.Add(passed), f
+			p.Verdict(t.Context(), "ns", []string{"10.0.0.1"})
+			synctest.Wait()
+			defer synctest.Wait()
+			return p.Verdict(t.Context(), "ns", []string{"10.0.0.1"})
+		}
+		open, dropped := Facts{Connected, Connected}, Facts{TimedOut, TimedOut}
+		require.Equal(t, unknown, after(0, open), "the network does not know the new pod yet")
+		require.Equal(t, enforced, after(time.Second, Facts{Connected, TimedOut}))
+		require.Equal(t, enforced, after(cacheTime, dropped))
+		require.Equal(t, blocked, after(15*time.Second, dropped))
+		require.Equal(t, blocked, after(time.Second, open))
+		require.Equal(t, notEnforced, after(5*time.Second, open))
+		require.Equal(t, notEnforced, after(time.Second, Facts{Connected, TimedOut}), "the verdict is cached")
+	})
 }

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -111,7 +110,6 @@ func (o *Observer) probe(
 	var s Snapshot
 	var apps []health.Component
 	var appsErr error
-	var forbidden isolation.Facts
 	var wg sync.WaitGroup
 	wg.Go(func() { s.Etcd = o.Etcd.Probe(ctx, env.Namespace, members, MemberTimeout) })
 	wg.Go(func() {
@@ -127,7 +125,6 @@ func (o *Observer) probe(
 		s.Redis = o.Redis.Probe(ctx, RedisConfig(env, secrets.Password(naming.KeyRedisOperator), roots))
 	})
 	wg.Go(func() { apps, appsErr = judgeApps() })
-	wg.Go(func() { forbidden = o.Isolation.Probe(ctx, env.Namespace, MemberTimeout) })
 	wg.Wait()
 	if appsErr != nil {
 		return Snapshot{}, appsErr
@@ -137,7 +134,9 @@ func (o *Observer) probe(
 	if err := o.explainUnplaced(ctx, env.Namespace, &s.Report); err != nil {
 		return Snapshot{}, err
 	}
-	s.Report.Isolation = o.isolation(env.Namespace, forbidden, s.Etcd)
+	if s.Report.Isolation, err = o.isolation(ctx, env); err != nil {
+		return Snapshot{}, err
+	}
 	s.Report.Time = start.UTC()
 	s.Report.DurationSeconds = o.now().Sub(start).Seconds()
 	return s, nil
@@ -146,6 +145,7 @@ func (o *Observer) probe(
 // Forget closes the connections to an environment's members and drops what is known of them.
 func (o *Observer) Forget(ctx context.Context, env *v1alpha1.PawsEnvironment) {
 	o.gaps.Delete(client.ObjectKeyFromObject(env))
+	o.Isolation.Forget(env.Namespace)
 	o.Etcd.Forget(env.Namespace, env.Spec.Etcd.Replicas)
 	o.Postgres.Forget(ctx, env.Namespace, env.Spec.Postgres.Replicas)
 	o.Redis.Forget(RedisConfig(env, "", ""))
@@ -163,14 +163,23 @@ func RedisConfig(env *v1alpha1.PawsEnvironment, password, roots string) redis.Co
 	return c
 }
 
-// isolation judges the result of the connection attempt that the policies forbid.
-func (o *Observer) isolation(namespace string, forbidden isolation.Facts, members etcd.Facts) health.Isolation {
-	tried, found := members.Member(naming.Member(naming.Etcd, 1))
-	verdict := isolation.Verdict(forbidden, found && tried.Err == "")
-	if verdict.Enforced != metav1.ConditionUnknown {
-		o.Isolation.Keep(namespace, forbidden)
+// isolation returns the verdict on the network. It leaves out etcd members while a partition may drop their packets.
+func (o *Observer) isolation(ctx context.Context, env *v1alpha1.PawsEnvironment) (health.Isolation, error) {
+	list := &corev1.PodList{}
+	if err := o.Reader.List(ctx, list, client.InNamespace(env.Namespace),
+		client.MatchingLabels(naming.Selector(env, naming.Etcd)), client.UnsafeDisableDeepCopy); err != nil {
+		return health.Isolation{}, fmt.Errorf("list the pods of etcd: %w", err)
 	}
-	return verdict
+	partitioned := slices.ContainsFunc(env.Spec.Chaos, func(f v1alpha1.FaultSpec) bool {
+		return f.Kind == v1alpha1.FaultPartition
+	})
+	var addresses []string
+	for _, pod := range list.Items {
+		if pod.Status.PodIP != "" && !partitioned {
+			addresses = append(addresses, pod.Status.PodIP)
+		}
+	}
+	return o.Isolation.Verdict(ctx, env.Namespace, addresses), nil
 }
 
 // Credentials returns the environment's secrets, including those of a rotation. The state is empty if there are none
