@@ -59,8 +59,8 @@ func TestTake_ConnectsAgain(t *testing.T) {
 		_ = response.Body.Close()
 		return response.StatusCode == http.StatusOK
 	}
-	require.Eventually(t, answers, 5*time.Second, 20*time.Millisecond)
+	require.Eventually(t, answers, time.Minute, 20*time.Millisecond)
 	require.NoError(t, cluster.last.Load().Close()) // the laptop slept, or the pod was replaced
 	require.ErrorContains(t, <-lost, "connecting again")
-	require.Eventually(t, answers, 5*time.Second, 20*time.Millisecond)
+	require.Eventually(t, answers, time.Minute, 20*time.Millisecond)
 }

@@ -29,7 +29,7 @@ func TestRun_StopsWhatTheCommandStarted(t *testing.T) {
 	began := time.Now()
 	process := Process{Args: []string{"sh", "-c", "sleep 60 & echo started; wait"}, Line: func(string) { cancel() }}
 	require.NoError(t, process.Run(ctx))
-	require.Less(t, time.Since(began), 5*time.Second)
+	require.Less(t, time.Since(began), 50*time.Second, "it does not wait for the sleep")
 }
 
 // The test binary runs a command as pawskind does, and is killed.

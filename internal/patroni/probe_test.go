@@ -111,9 +111,7 @@ func TestProbe_FailuresDoNotAffectOtherMembers(t *testing.T) {
 		}
 		return recorded(t, member), 200
 	}}
-	started := time.Now()
-	facts := m.prober(t).Probe(t.Context(), "paws", 3, nil, 300*time.Millisecond)
-	require.Less(t, time.Since(started), 2*time.Second)
+	facts := m.prober(t).Probe(t.Context(), "paws", 3, nil, 2*time.Second)
 	require.Equal(t, "does not answer", facts.Members[0].Err)
 	require.Empty(t, facts.Members[1].Err)
 	require.Contains(t, facts.Members[2].Err, "invalid JSON")

@@ -14,7 +14,7 @@ import (
 func openBrowser(t *testing.T) context.Context {
 	t.Helper()
 	options := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.NoSandbox, chromedp.DisableGPU,
+		chromedp.NoSandbox, chromedp.DisableGPU, chromedp.WSURLReadTimeout(longTimeout),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-quic", true),
 		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-sync", true))
 	allocator, stop := chromedp.NewExecAllocator(t.Context(), options...)
@@ -29,7 +29,7 @@ func openBrowser(t *testing.T) context.Context {
 func TestBrowserEnrols(t *testing.T) {
 	in(t, adds)
 	browser := openBrowser(t)
-	ctx, cancel := context.WithTimeout(browser, 90*time.Second)
+	ctx, cancel := context.WithTimeout(browser, longTimeout)
 	defer cancel()
 
 	student := fmt.Sprintf("Student %d", time.Now().UnixNano())
@@ -45,7 +45,8 @@ func TestBrowserEnrols(t *testing.T) {
 		text, readErr := chromedp.Run(shown, chromedp.Evaluate[string]("document.body.innerText"))
 		require.NoError(t, err, "the page shows %q (%v)", text, readErr)
 	}
-	_, err = chromedp.Run(ctx, chromedp.Poll[bool](fmt.Sprintf("document.body.innerText.includes(%q)", student)))
+	_, err = chromedp.Run(ctx, chromedp.Poll[bool](fmt.Sprintf("document.body.innerText.includes(%q)", student),
+		chromedp.WithPollingTimeout(longTimeout)))
 	require.NoError(t, err, "the page shows the enrolment")
 	picture, err := chromedp.Run(ctx, chromedp.FullScreenshot(100))
 	require.NoError(t, err)

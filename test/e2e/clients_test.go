@@ -19,7 +19,7 @@ import (
 // fetch returns a page from a port of the host.
 func fetch(t *testing.T, port int, path string) string {
 	t.Helper()
-	client := &http.Client{Timeout: 10 * time.Second}
+	client := &http.Client{Timeout: longTimeout}
 	response, err := client.Get(fmt.Sprintf("http://127.0.0.1:%d%s", port, path))
 	require.NoError(t, err)
 	defer func() { _ = response.Body.Close() }()
@@ -67,8 +67,8 @@ func database(t *testing.T) *pgx.Conn {
 	t.Helper()
 	url := databaseURL(t)
 	var conn *pgx.Conn
-	eventually(t, 30*time.Second, "a connection to the leader", func() bool {
-		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
+	eventually(t, longTimeout, "a connection to the leader", func() bool {
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 		defer cancel()
 		var err error
 		conn, err = pgx.Connect(ctx, url)
@@ -85,7 +85,7 @@ func cache(t *testing.T) *redis.Client {
 		&redis.Options{
 			Addr:     fmt.Sprintf("127.0.0.1:%d", redisPort),
 			Username: "paws360",
-			Password: secret(t, "REDIS_PASSWORD"),
+			Password: secret(t, "REDIS_PASSWORD"), ReadTimeout: 30 * time.Second,
 		},
 	)
 	t.Cleanup(func() { _ = client.Close() })

@@ -49,9 +49,11 @@ func TestTC027Inspection(t *testing.T) {
 	inspect("backend", &backend)
 	require.Contains(t, backend.Pods[0].Readiness, `"database":{"status":"UP"`)
 
-	var use status.Usage
-	require.NoError(t, json.Unmarshal([]byte(ok(t, "top", "-o", "json").stdout), &use))
-	require.GreaterOrEqual(t, len(use.Nodes[0].Pods), 14)
+	eventually(t, longTimeout, "kubelet has measured all pods", func() bool {
+		var use status.Usage
+		require.NoError(t, json.Unmarshal([]byte(ok(t, "top", "-o", "json").stdout), &use))
+		return len(use.Nodes[0].Pods) >= 14
+	})
 	t.Log(ok(t, "top").stdout)
 }
 

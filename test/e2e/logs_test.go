@@ -54,10 +54,13 @@ func TestTC026LogSearch(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, response.Body.Close())
 
+	eventually(t, longTimeout, "the backend has logged the request, which it does after the answer", func() bool {
+		return strings.Contains(kubectl(t, "-n", "paws360", "logs", "deployment/backend"), trace)
+	})
 	found := messages(t, "--trace", trace)
 	require.NotEmpty(t, found, "the newest lines are found at once")
 	require.Equal(t, "backend", found[0].Service)
-	eventually(t, time.Minute, "the log search has the request", func() bool {
+	eventually(t, longTimeout, "the log search has the request", func() bool {
 		return strings.Contains(searched(t, "trace:="+trace), trace)
 	})
 
@@ -99,7 +102,7 @@ func TestLogs_FollowShowsNewLines(t *testing.T) {
 			lines <- scanner.Text()
 		}
 	}()
-	eventually(t, 30*time.Second, "a request appears", func() bool {
+	eventually(t, longTimeout, "a request appears", func() bool {
 		fetch(t, backendPort, "/api/courses")
 		select {
 		case line := <-lines:

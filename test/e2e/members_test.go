@@ -43,7 +43,8 @@ func TestTC002EtcdClusterFormation(t *testing.T) {
 	const endpoints = "https://etcd-1.etcd.paws360.svc:2379," +
 		"https://etcd-2.etcd.paws360.svc:2379,https://etcd-3.etcd.paws360.svc:2379"
 	out := inPod(t, "etcd-1",
-		"env", "ETCDCTL_ENDPOINTS="+endpoints, "etcdctl", "endpoint", "status", "--write-out=json")
+		"env", "ETCDCTL_ENDPOINTS="+endpoints, "etcdctl", "endpoint", "status", "--write-out=json",
+		"--dial-timeout=1m", "--command-timeout=1m")
 	require.NoError(t, json.Unmarshal([]byte(out), &members))
 	require.Len(t, members, 3)
 	leaders := map[uint64]bool{}
@@ -65,8 +66,10 @@ func TestTC003PatroniClusterInitialization(t *testing.T) {
 			Lag               int64
 		}
 	}
-	out := inPod(t, "patroni-1", "sh", "-c", `curl -sf --cacert "$CA_FILE" https://localhost:8008/cluster`)
-	require.NoError(t, json.Unmarshal([]byte(out), &cluster))
+	eventually(t, longTimeout, "both standbys have published that they stream", func() bool {
+		out := inPod(t, "patroni-1", "sh", "-c", `curl -sf --cacert "$CA_FILE" https://localhost:8008/cluster`)
+		return json.Unmarshal([]byte(out), &cluster) == nil && strings.Count(out, `"streaming"`) == 2
+	})
 	roles := map[string]int{}
 	for _, m := range cluster.Members {
 		roles[m.Role]++

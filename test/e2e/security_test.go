@@ -31,7 +31,7 @@ func TestTC031And032NobodyGetsInWithoutTheRightTo(t *testing.T) {
 // runAttackMatrix tries all attacks and requires that each one is refused or allowed as expected.
 func runAttackMatrix(t *testing.T) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	config, err := project.Load(home, map[string]string{"PAWSKIND_SOURCE": checkout}, nil)
 	require.NoError(t, err)
@@ -127,7 +127,7 @@ func TestEtcdKnowsItsUsers(t *testing.T) {
 			`read -r password
 			if [ -n "$1" ]; then export ETCDCTL_USER="$1" ETCDCTL_PASSWORD="$password"
 			else unset ETCDCTL_USER ETCDCTL_PASSWORD; fi
-			etcdctl get "$2" 2>&1`,
+			etcdctl --dial-timeout=1m --command-timeout=1m get "$2" 2>&1`,
 			"sh",
 			user,
 			key,

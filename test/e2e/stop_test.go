@@ -51,7 +51,7 @@ func TestAnotherProjectsClusterIsLeftAlone(t *testing.T) {
 		require.NotZero(t, r.code, r.all())
 		require.Contains(t, r.all(), "belongs to another project", "%v", words)
 	}
-	healthy(t, time.Minute)
+	healthy(t, longTimeout)
 }
 
 const testValue = "kept-over-restarts"

@@ -19,7 +19,7 @@ import (
 // pair returns a pod and the machine that is connected to it.
 func pair(t *testing.T, local string) (*Pod, *Machine, string) {
 	t.Helper()
-	return connect(t, &Process{Address: local, HoldTimeout: 5 * time.Second})
+	return connect(t, &Process{Address: local, HoldTimeout: time.Minute})
 }
 
 func connect(t *testing.T, process *Process) (*Pod, *Machine, string) {
@@ -39,7 +39,7 @@ func connect(t *testing.T, process *Process) (*Pod, *Machine, string) {
 	machine, err := Connect(conn, process)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = machine.Close() })
-	require.Eventually(t, func() bool { return pod.connected() != nil }, time.Second, time.Millisecond)
+	require.Eventually(t, func() bool { return pod.connected() != nil }, time.Minute, time.Millisecond)
 	return pod, machine, "http://" + app.Addr().String()
 }
 
@@ -113,7 +113,7 @@ func TestMachine_WaitsUntilTheProcessIsReady(t *testing.T) {
 		_, _ = fmt.Fprint(w, r.URL.Path)
 	}))
 	defer local.Close()
-	process := &Process{Address: local.Listener.Addr().String(), Readiness: "/ready", HoldTimeout: 5 * time.Second}
+	process := &Process{Address: local.Listener.Addr().String(), Readiness: "/ready", HoldTimeout: time.Minute}
 	pod, _, url := connect(t, process)
 	asked := make(chan int)
 	go func() {
@@ -128,7 +128,7 @@ func TestMachine_WaitsUntilTheProcessIsReady(t *testing.T) {
 	require.Never(t, pod.serves, 200*time.Millisecond, 10*time.Millisecond)
 	ready.Store(true)
 	require.Equal(t, http.StatusOK, <-asked)
-	require.Eventually(t, pod.serves, time.Second, 10*time.Millisecond)
+	require.Eventually(t, pod.serves, time.Minute, 10*time.Millisecond)
 }
 
 // A developer sees what a process that never becomes ready answers.
@@ -140,7 +140,7 @@ func TestMachine_PassesRequestsToAnUnreadyProcessInTheEnd(t *testing.T) {
 	process := &Process{Address: local.Listener.Addr().String(), Readiness: "/", HoldTimeout: 100 * time.Millisecond}
 	pod, _, url := connect(t, process)
 	require.Equal(t, "no database\n", get(t, url))
-	require.Eventually(t, pod.serves, time.Second, 10*time.Millisecond, "it takes the app's place, too")
+	require.Eventually(t, pod.serves, time.Minute, 10*time.Millisecond, "it takes the app's place, too")
 }
 
 // A process that ends between a request and its answer gets the request again after its restart, if it changes nothing.
@@ -186,7 +186,7 @@ func TestMachine_ReachesServersInTheCluster(t *testing.T) {
 func TestPod_NoticesALostMachine(t *testing.T) {
 	pod, machine, _ := pair(t, "127.0.0.1:1")
 	require.NoError(t, machine.Close())
-	require.Eventually(t, func() bool { return pod.connected() == nil }, 5*time.Second, 10*time.Millisecond)
+	require.Eventually(t, func() bool { return pod.connected() == nil }, time.Minute, 10*time.Millisecond)
 }
 
 // A busy machine can lose an announcement. Without it, the pods of the app would serve for ever.

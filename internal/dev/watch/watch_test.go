@@ -18,11 +18,14 @@ type recorder struct {
 	mu    sync.Mutex
 	paths []string
 	calls int
-	slow  time.Duration
+	// during is called before the paths are recorded.
+	during func(paths []string)
 }
 
 func (r *recorder) take(paths []string) {
-	time.Sleep(r.slow)
+	if r.during != nil {
+		r.during(paths)
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.calls++
@@ -51,7 +54,7 @@ func watched(t *testing.T, r *recorder) string {
 	require.Eventually(t, func() bool {
 		save(t, filepath.Join(folder, "src/first"))
 		return r.has("first")
-	}, 2*time.Second, 100*time.Millisecond)
+	}, time.Minute, 100*time.Millisecond)
 	return folder
 }
 
@@ -70,7 +73,7 @@ func TestFiles_ReportsEveryWayToSave(t *testing.T) {
 	save(t, filepath.Join(folder, "src/new/inside"))
 	save(t, filepath.Join(folder, "node_modules/left/index.js"))
 	for _, name := range []string{"written", "replaced", "inside"} {
-		require.Eventually(t, func() bool { return r.has(name) }, 2*time.Second, 5*time.Millisecond, name)
+		require.Eventually(t, func() bool { return r.has(name) }, time.Minute, 5*time.Millisecond, name)
 	}
 	require.False(t, r.has("index.js"), "tools write there")
 	require.False(t, r.has("sed123"), "the temporary file is gone")
@@ -84,7 +87,7 @@ func TestFiles_ReportsManyFilesTogether(t *testing.T) {
 	for i := range 2000 {
 		save(t, filepath.Join(folder, "src", fmt.Sprintf("f%d", i)))
 	}
-	require.Eventually(t, func() bool { return r.has("f1999") }, 5*time.Second, 10*time.Millisecond)
+	require.Eventually(t, func() bool { return r.has("f1999") }, time.Minute, 10*time.Millisecond)
 	for i := range 2000 {
 		require.True(t, r.has(fmt.Sprintf("f%d", i)))
 	}
@@ -93,12 +96,15 @@ func TestFiles_ReportsManyFilesTogether(t *testing.T) {
 
 // A save during a build is reported after it.
 func TestFiles_KeepsChangesDuringACall(t *testing.T) {
-	r := &recorder{slow: 150 * time.Millisecond}
-	folder := watched(t, r)
-	save(t, filepath.Join(folder, "src/one"))
-	time.Sleep(2 * quiet) // the call for it has begun
-	save(t, filepath.Join(folder, "src/two"))
-	require.Eventually(t, func() bool { return r.has("one") && r.has("two") }, 2*time.Second, 5*time.Millisecond)
+	r := &recorder{during: func(paths []string) {
+		for _, path := range paths {
+			if filepath.Base(path) == "one" {
+				_ = os.WriteFile(filepath.Join(filepath.Dir(path), "two"), nil, 0o644)
+			}
+		}
+	}}
+	save(t, filepath.Join(watched(t, r), "src/one"))
+	require.Eventually(t, func() bool { return r.has("one") && r.has("two") }, time.Minute, 5*time.Millisecond)
 }
 
 func TestExplain_NamesAFullTableOfTheKernel(t *testing.T) {

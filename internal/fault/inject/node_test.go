@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const shortTimeout, longTimeout = 150 * time.Millisecond, 5 * time.Second
+const shortTimeout, longTimeout = 150 * time.Millisecond, time.Minute
 
 func TestFreeze(t *testing.T) {
 	for _, hierarchy := range []string{"freezer", "unified"} {

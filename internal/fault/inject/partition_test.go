@@ -123,8 +123,13 @@ func dial(t *testing.T, pid int, to string, within time.Duration) (c net.Conn, e
 }
 
 func reaches(t *testing.T, pid int, to string) bool {
-	_, err := dial(t, pid, to, shortTimeout)
+	_, err := dial(t, pid, to, longTimeout)
 	return err == nil
+}
+
+func dropped(t *testing.T, pid int, to string) bool {
+	_, err := dial(t, pid, to, shortTimeout)
+	return err != nil
 }
 
 func echoes(t *testing.T, c net.Conn, within time.Duration) bool {
@@ -151,12 +156,12 @@ func TestPartition(t *testing.T) {
 			f.Peers = peers
 			one(t, r.node, f, StateActive)
 			require.False(t, echoes(t, into, shortTimeout), "an open connection")
-			require.False(t, reaches(t, w.peer, podIP+":7000"))
-			require.False(t, reaches(t, w.pod, peerIP+":7000"))
+			require.True(t, dropped(t, w.peer, podIP+":7000"))
+			require.True(t, dropped(t, w.pod, peerIP+":7000"))
 			require.True(t, reaches(t, w.node, podIP+":7000"), "the kubelet's probes")
 			require.True(t, reaches(t, w.pod, podIP+":7000"), "the pod itself")
 			one(t, r.again(), f, StateActive)
-			require.False(t, reaches(t, w.pod, peerIP+":7000"))
+			require.True(t, dropped(t, w.pod, peerIP+":7000"))
 
 			none(t, r.again())
 			require.True(t, reaches(t, w.pod, peerIP+":7000"))
@@ -180,7 +185,7 @@ func TestPartitionFollowsItsPeers(t *testing.T) {
 	require.True(t, reaches(t, w.peer, podIP+":7000"))
 	f.Peers = append(f.Peers, peerIP)
 	one(t, r.node, f, StateActive)
-	require.False(t, reaches(t, w.peer, podIP+":7000"))
+	require.True(t, dropped(t, w.peer, podIP+":7000"))
 	f.Peers = []string{"not an address"}
 	one(t, r.node, f, StateFailed)
 	none(t, r.node)
@@ -207,7 +212,7 @@ func TestDelay(t *testing.T) {
 	require.Len(t, got, 1)
 	if got[0].State == StateNotSupported { // the kernel has no netem: report that, and change nothing
 		require.Equal(t, "this kernel has no netem, which delays packets", got[0].Message)
-		require.True(t, echoes(t, c, shortTimeout))
+		require.True(t, echoes(t, c, longTimeout))
 		none(t, r.node)
 		return
 	}

@@ -24,7 +24,7 @@ func TestReach_RequiresAnswer(t *testing.T) {
 	closing := listen(t, func(net.Conn) {})
 	require.NoError(t, Reach(t.Context(), []Published{{Name: "Redis", Address: answering, hello: helloRedis}}))
 
-	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+	ctx, cancel := context.WithTimeout(t.Context(), reachTimeout)
 	defer cancel()
 	err := Reach(ctx, []Published{
 		{Name: "Redis", Address: answering, hello: helloRedis},
@@ -52,21 +52,21 @@ func TestReach_WorksOnAnotherPortOrWithoutTheForwarder(t *testing.T) {
 	config.Bind = "127.0.0.1"
 	env, err := Environment(config)
 	require.NoError(t, err)
-	reach := func(address string) error {
+	reach := func(address string, timeout time.Duration) error {
 		_, port, err := net.SplitHostPort(address)
 		require.NoError(t, err)
 		config.Ports.Redis, err = strconv.Atoi(port)
 		require.NoError(t, err)
 		services := slices.DeleteFunc(PublishedServices(env, config), func(p Published) bool { return p.Name != "Redis" })
 		require.Len(t, services, 1)
-		ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
 		defer cancel()
 		return Reach(ctx, services)
 	}
-	require.ErrorContains(t, reach(taken), "ERR_NET_002")
-	require.NoError(t, reach(listen(t, redis)))
+	require.ErrorContains(t, reach(taken, 300*time.Millisecond), "ERR_NET_002")
+	require.NoError(t, reach(listen(t, redis), time.Minute))
 	forwards.Store(false)
-	require.NoError(t, reach(taken))
+	require.NoError(t, reach(taken, time.Minute))
 }
 
 // listen serves each connection with serve, then closes it.

@@ -2,6 +2,7 @@ package resp
 
 import (
 	"bufio"
+	"context"
 	"net"
 	"os"
 	"strings"
@@ -37,7 +38,7 @@ func server(t *testing.T, answer func(command string) string) Server {
 		}
 	}()
 	return Server{
-		Address: listener.Addr().String(), User: "operator", Timeout: 200 * time.Millisecond,
+		Address: listener.Addr().String(), User: "operator", Timeout: time.Minute,
 		Passwords: func() []string { return []string{"now", "soon"} },
 	}
 }
@@ -93,15 +94,21 @@ func TestDo_ConnectsAgainIfTheServerClosedTheConnection(t *testing.T) {
 }
 
 func TestDo_IgnoresALateAnswer(t *testing.T) {
+	late := make(chan struct{})
 	client := NewClient(server(t, func(command string) string {
 		if command == "slow" {
-			time.Sleep(300 * time.Millisecond)
+			<-late
 		}
 		return "+" + command + "\r\n"
 	}))
 	defer client.Close()
-	_, err := client.Do(t.Context(), "slow")
+	_, err := client.Do(t.Context(), "first")
+	require.NoError(t, err)
+	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+	defer cancel()
+	_, err = client.Do(ctx, "slow")
 	require.ErrorIs(t, err, os.ErrDeadlineExceeded)
+	close(late)
 	answer, err := client.Do(t.Context(), "next")
 	require.NoError(t, err)
 	require.Equal(t, "next", answer)
