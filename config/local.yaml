@@ -1429,6 +1429,13 @@ spec:
                     description: Image overrides the operator's image for Redis and
                       Sentinel.
                     type: string
+                  masterName:
+                    description: |-
+                      MasterName is the name for which clients ask the Sentinels; mymaster if it is
+                      empty. Changing it restarts all Sentinels together.
+                    maxLength: 128
+                    pattern: ^[A-Za-z0-9._-]*$
+                    type: string
                   minReplicasToWrite:
                     default: 1
                     description: |-
@@ -1543,6 +1550,20 @@ spec:
                           More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
                         type: object
                     type: object
+                  sentinelDefaultUser:
+                    description: |-
+                      SentinelDefaultUser lets clients of the Sentinels in that send no user name. It
+                      has the rights of the user paws360.
+                    properties:
+                      passwordKey:
+                        description: |-
+                          PasswordKey is the key of the password in the Secret of spec.secretsRef. If
+                          it is empty, clients need no password. A changed password takes effect when
+                          Redis restarts.
+                        maxLength: 128
+                        pattern: ^([A-Za-z_][A-Za-z0-9_]*)?$
+                        type: string
+                    type: object
                   sentinelResources:
                     description: SentinelResources overrides each Sentinel's requests
                       and limits.
@@ -1655,6 +1676,83 @@ spec:
                 - message: 'minReplicasToWrite must be below replicas: the master
                     is not its own replica'
                   rule: self.minReplicasToWrite < self.replicas
+              routes:
+                description: Routes are more host names and ports by which apps reach
+                  roles of the databases.
+                items:
+                  description: |-
+                    RouteSpec gives apps host names whose ports lead to roles of the databases. It takes
+                    the place of a proxy, a read replica or a Sentinel that the apps know by name.
+                  properties:
+                    aliases:
+                      description: Aliases are the host names by which apps reach
+                        the route.
+                      items:
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-_a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        type: string
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-type: set
+                    name:
+                      description: Name identifies the route. Its Service is called
+                        route-NAME.
+                      maxLength: 48
+                      pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    ports:
+                      description: |-
+                        Ports are the ports of the route. Those with the target of the first one follow
+                        a failover without the operator. The operator updates the others.
+                      items:
+                        description: RoutePortSpec is a port of a route.
+                        properties:
+                          expose:
+                            description: Expose puts the port on a port of the nodes.
+                            properties:
+                              nodePort:
+                                description: NodePort is the port on the nodes.
+                                format: int32
+                                maximum: 32767
+                                minimum: 30000
+                                type: integer
+                            required:
+                            - nodePort
+                            type: object
+                          port:
+                            description: Port is the port to which apps connect.
+                            format: int32
+                            maximum: 65535
+                            minimum: 1
+                            type: integer
+                          to:
+                            description: To is the role of the members that answer.
+                            enum:
+                            - postgres-leader
+                            - postgres-replicas
+                            - redis-master
+                            - redis-replicas
+                            - sentinels
+                            type: string
+                        required:
+                        - port
+                        - to
+                        type: object
+                      maxItems: 16
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-map-keys:
+                      - port
+                      x-kubernetes-list-type: map
+                  required:
+                  - name
+                  - ports
+                  type: object
+                maxItems: 64
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               secretsRef:
                 default:
                   name: paws360-secrets
@@ -2498,6 +2596,16 @@ rules:
   - batch
   resources:
   - jobs
+  verbs:
+  - create
+  - delete
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - discovery.k8s.io
+  resources:
+  - endpointslices
   verbs:
   - create
   - delete

@@ -47,6 +47,9 @@ func aliasesByService(env *v1alpha1.PawsEnvironment) []serviceAliases {
 		{naming.ServicePatroniLeader, env.Spec.Postgres.Aliases},
 		{naming.ServiceRedisMaster, env.Spec.Redis.Aliases},
 	}
+	for _, r := range env.Spec.Routes {
+		list = append(list, serviceAliases{naming.RouteService(r.Name), r.Aliases})
+	}
 	for _, a := range env.Spec.Apps {
 		list = append(list, serviceAliases{a.Name, a.Aliases})
 	}
@@ -87,6 +90,9 @@ func aliasServices(env *v1alpha1.PawsEnvironment) []runtime.ApplyConfiguration {
 	}
 	add(naming.Postgres, naming.ServicePatroniLeader, env.Spec.Postgres.Aliases)
 	add(naming.Redis, naming.ServiceRedisMaster, env.Spec.Redis.Aliases)
+	for _, r := range env.Spec.Routes {
+		add(r.Name, naming.RouteService(r.Name), r.Aliases)
+	}
 	for _, a := range env.Spec.Apps {
 		add(a.Name, a.Name, a.Aliases)
 	}

@@ -47,7 +47,12 @@ func (r *Reconciler) reconcileRedis(ctx context.Context, s *scope) (result, erro
 	}
 	switching, switched, err := r.switchTLS(ctx, s, servers, sentinels)
 	found.add(switched)
-	if switching || err != nil || servers == nil || sentinels == nil || s.snapshot == nil {
+	if switching || err != nil || servers == nil || sentinels == nil {
+		return found, err
+	}
+	renaming, renamed, err := r.renameMaster(ctx, s, sentinels)
+	found.add(renamed)
+	if renaming || err != nil || s.snapshot == nil {
 		return found, err
 	}
 	managed, err := r.manageRedis(ctx, s, servers, sentinels)

@@ -15,6 +15,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -37,6 +38,7 @@ import (
 	"github.com/paws360/pawskind/internal/operator/eventlog"
 	"github.com/paws360/pawskind/internal/operator/isolation"
 	"github.com/paws360/pawskind/internal/operator/observer"
+	"github.com/paws360/pawskind/internal/operator/route"
 )
 
 // The cache lists and watches objects and never gets single ones. The rights of the leader election
@@ -119,6 +121,7 @@ func phases() []phase {
 		{"certificates", (*Reconciler).reconcileCertificates},
 		{"isolation", (*Reconciler).reconcileIsolation},
 		{"shared", (*Reconciler).reconcileShared},
+		{"routes", (*Reconciler).reconcileRoutes},
 		{"etcd", (*Reconciler).reconcileEtcd},
 		{"postgres", (*Reconciler).reconcilePostgres}, // before redis, because it takes longest to start
 		{"redis", (*Reconciler).reconcileRedis},
@@ -269,5 +272,9 @@ func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
 	} {
 		b = b.Watches(owned, toEnvironment, ours, builder.OnlyMetadata)
 	}
-	return b.Complete(r)
+	// Kubernetes' own EndpointSlices have the labels of their Services, and change with every pod.
+	return b.Watches(&discoveryv1.EndpointSlice{}, toEnvironment, builder.OnlyMetadata,
+		builder.WithPredicates(predicate.NewPredicateFuncs(func(o client.Object) bool {
+			return o.GetLabels()[discoveryv1.LabelManagedBy] == route.Manager
+		}))).Complete(r)
 }

@@ -34,6 +34,13 @@ type PawsEnvironmentSpec struct {
 	// +optional
 	Apps []AppSpec `json:"apps,omitempty"`
 
+	// Routes are more host names and ports by which apps reach roles of the databases.
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=64
+	// +optional
+	Routes []RouteSpec `json:"routes,omitempty"`
+
 	// SecretsRef names the Secret with the passwords that you want. It is in the
 	// environment's namespace, and the operator never writes it. When its values
 	// change, the operator rotates the passwords while everything runs.
@@ -210,6 +217,18 @@ type RedisSpec struct {
 	// user paws360.
 	// +optional
 	DefaultUser *RedisDefaultUserSpec `json:"defaultUser,omitempty"`
+
+	// SentinelDefaultUser lets clients of the Sentinels in that send no user name. It
+	// has the rights of the user paws360.
+	// +optional
+	SentinelDefaultUser *RedisDefaultUserSpec `json:"sentinelDefaultUser,omitempty"`
+
+	// MasterName is the name for which clients ask the Sentinels; mymaster if it is
+	// empty. Changing it restarts all Sentinels together.
+	// +kubebuilder:validation:MaxLength=128
+	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9._-]*$`
+	// +optional
+	MasterName string `json:"masterName,omitempty"`
 
 	// Image overrides the operator's image for Redis and Sentinel.
 	// +optional

@@ -128,6 +128,16 @@ rules:
   - watch
 - apiGroups:
   - discovery.k8s.io
+  resources:
+  - endpointslices
+  verbs:
+  - create
+  - delete
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - discovery.k8s.io
   resourceNames:
   - kubernetes
   resources:

@@ -104,7 +104,8 @@ func connection(
 			coreac.EnvVar().
 				WithName("REDIS_SENTINELS").
 				WithValue(hosts(env, naming.Sentinel, env.Spec.Redis.Sentinels, naming.PortSentinel, "")),
-			coreac.EnvVar().WithName("REDIS_MASTER_NAME").WithValue(naming.RedisMasterSet),
+			coreac.EnvVar().WithName("REDIS_MASTER_NAME").
+				WithValue(cmp.Or(env.Spec.Redis.MasterName, naming.RedisMasterSet)),
 			coreac.EnvVar().WithName("REDIS_HOST").WithValue(naming.ServiceRedisMaster),
 			coreac.EnvVar().WithName("REDIS_PORT").WithValue(strconv.Itoa(naming.PortRedis)),
 			coreac.EnvVar().WithName("REDIS_USERNAME").WithValue(naming.RedisUser),

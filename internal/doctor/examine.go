@@ -170,6 +170,13 @@ func hostsOf(env *v1alpha1.PawsEnvironment) []app.Host {
 	}
 	add(naming.PortPostgres, env.Spec.Postgres.Aliases...)
 	add(naming.PortRedis, env.Spec.Redis.Aliases...)
+	for _, r := range env.Spec.Routes {
+		port := int(r.Ports[0].Port)
+		if len(r.Ports) > 1 {
+			port = 0 // none is the only right one
+		}
+		add(port, r.Aliases...)
+	}
 	for _, a := range env.Spec.Apps {
 		port := int(a.Port)
 		if a.Container != nil {

@@ -58,6 +58,9 @@ const (
 	ServiceRedisMaster    = "redis-master"
 )
 
+// RouteService returns the name of a route's Service.
+func RouteService(route string) string { return "route-" + route }
+
 // Ports of the components.
 const (
 	PortEtcdClient  = 2379
@@ -76,7 +79,7 @@ const (
 	RoleServiceAccount = "pawskind-member"
 	// TrustBundle is the ConfigMap with the environment's CA certificates.
 	TrustBundle = "paws360-ca"
-	// RedisMasterSet is the name under which Sentinel watches the master.
+	// RedisMasterSet is the name under which Sentinel watches the master, unless the spec has another.
 	RedisMasterSet = "mymaster"
 	// RedisUser is the application's user in Redis and Sentinel.
 	RedisUser = "paws360"

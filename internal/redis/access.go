@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -83,20 +84,20 @@ func usersOf(component string) []conf.User {
 	return serverUsers()
 }
 
-// defaultUser returns the user for clients that send no user name. It has the rights of the application's user.
-func defaultUser(spec *v1alpha1.RedisDefaultUserSpec) conf.User {
-	key := spec.PasswordKey
-	if key == "" {
-		key = conf.NoPassword
+// defaultUser returns the spec of a component's user for clients that send no user name, or nil if it has none.
+func defaultUser(env *v1alpha1.PawsEnvironment, component string) *v1alpha1.RedisDefaultUserSpec {
+	if component == naming.Sentinel {
+		return env.Spec.Redis.SentinelDefaultUser
 	}
-	return conf.User{Name: "default", Key: key, Rules: serverUsers()[0].Rules}
+	return env.Spec.Redis.DefaultUser
 }
 
-// users returns the users with which the members of a component start.
+// users returns the users with which the members of a component start. The default user has the rights of the
+// application's user.
 func users(env *v1alpha1.PawsEnvironment, component string) []conf.User {
 	list := usersOf(component)
-	if spec := env.Spec.Redis.DefaultUser; spec != nil && component == naming.Redis {
-		list = append(list, defaultUser(spec))
+	if spec := defaultUser(env, component); spec != nil {
+		list = append(list, conf.User{Name: "default", Key: cmp.Or(spec.PasswordKey, conf.NoPassword), Rules: list[0].Rules})
 	}
 	return list
 }
@@ -175,7 +176,7 @@ func (p *Prober) setPeerPassword(
 	case component == naming.Sentinel && monitor != "":
 		commands = [][]any{
 			{"sentinel", "config", "set", "sentinel-pass", monitor},
-			{"sentinel", "set", naming.RedisMasterSet, "auth-pass", monitor},
+			{"sentinel", "set", c.masterName(), "auth-pass", monitor},
 		}
 	}
 	for _, command := range commands {

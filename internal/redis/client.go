@@ -19,7 +19,7 @@ func (p *Prober) Configure(ctx context.Context, c Config, rules Rules) error {
 	var wg sync.WaitGroup
 	for i := range failed {
 		wg.Go(func() {
-			failed[i] = p.sentinelCommand(ctx, c, int32(i)+1, "set", naming.RedisMasterSet,
+			failed[i] = p.sentinelCommand(ctx, c, int32(i)+1, "set", c.masterName(),
 				"quorum", rules.Quorum, "down-after-milliseconds", rules.DownAfterMilliseconds)
 			if rules.TiltMilliseconds != 0 {
 				failed[i] = errors.Join(failed[i],
@@ -34,7 +34,7 @@ func (p *Prober) Configure(ctx context.Context, c Config, rules Rules) error {
 // ResetOne makes one Sentinel forget all replicas and other Sentinels. It finds the existing ones again within seconds.
 // See NextReset.
 func (p *Prober) ResetOne(ctx context.Context, c Config, ordinal int32) error {
-	return p.sentinelCommand(ctx, c, ordinal, "reset", naming.RedisMasterSet)
+	return p.sentinelCommand(ctx, c, ordinal, "reset", c.masterName())
 }
 
 // Follow makes one server a replica of the master at the given host. See StrayReplica.

@@ -124,3 +124,13 @@ func arguments(t *testing.T, line string) []string {
 	}
 	return words
 }
+
+func TestSentinelFile_KeepsTheStateUnderANewName(t *testing.T) {
+	master, state := conf.State("sentinel monitor mymaster redis-2 6379 2\nsentinel config-epoch mymaster 7\n" +
+		"sentinel known-replica mymaster redis-1 6379\nsentinel current-epoch 7\n")
+	file := conf.Sentinel{Name: "shopset", Master: master, Quorum: 2, State: state}.File()
+	require.NotContains(t, file, "mymaster")
+	require.Contains(t, file, "sentinel monitor shopset redis-2 6379 2\n")
+	require.Contains(t, file,
+		"sentinel config-epoch shopset 7\nsentinel known-replica shopset redis-1 6379\nsentinel current-epoch 7\n")
+}

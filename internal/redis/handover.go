@@ -115,7 +115,7 @@ func (p *Prober) PauseWrites(ctx context.Context, c Config) (string, error) {
 func (p *Prober) promote(ctx context.Context, c Config) error {
 	var failed error
 	for o := int32(1); o <= c.Sentinels; o++ {
-		err := p.sentinelCommand(ctx, c, o, "failover", naming.RedisMasterSet)
+		err := p.sentinelCommand(ctx, c, o, "failover", c.masterName())
 		if err == nil {
 			return nil
 		}

@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -27,6 +28,8 @@ type Config struct {
 	Namespace string
 	Replicas  int32
 	Sentinels int32
+	// MasterName is the name under which the Sentinels watch the master; empty for the usual one.
+	MasterName string
 	// Password is the operator's, for servers and Sentinels. Previous is the previous one during a rotation: a
 	// member that was down knows only that.
 	Password, Previous string
@@ -37,6 +40,8 @@ type Config struct {
 	// Timeout limits each request to a member.
 	Timeout time.Duration
 }
+
+func (c Config) masterName() string { return cmp.Or(c.MasterName, naming.RedisMasterSet) }
 
 // Prober probes and changes Redis servers and Sentinels. It keeps its connections between probes.
 type Prober struct {
@@ -123,9 +128,9 @@ func (s *ServerFacts) read(info map[string]string) {
 func (p *Prober) probeSentinel(ctx context.Context, c Config, ordinal int32) SentinelFacts {
 	facts := SentinelFacts{Name: naming.Member(naming.Sentinel, ordinal)}
 	pipe := p.sentinel(c, ordinal).Pipeline()
-	master := redis.NewMapStringStringCmd(ctx, "sentinel", "master", naming.RedisMasterSet)
-	quorum := redis.NewStringCmd(ctx, "sentinel", "ckquorum", naming.RedisMasterSet)
-	replicas := redis.NewSliceCmd(ctx, "sentinel", "replicas", naming.RedisMasterSet)
+	master := redis.NewMapStringStringCmd(ctx, "sentinel", "master", c.masterName())
+	quorum := redis.NewStringCmd(ctx, "sentinel", "ckquorum", c.masterName())
+	replicas := redis.NewSliceCmd(ctx, "sentinel", "replicas", c.masterName())
 	limits := redis.NewMapStringStringCmd(ctx, "sentinel", "debug")
 	info := pipe.Info(ctx, "sentinel")
 	_ = pipe.Process(ctx, limits)

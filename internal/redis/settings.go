@@ -60,7 +60,7 @@ func (p *Prober) RunningSentinelSettings(ctx context.Context, c Config) []Runnin
 	return each(c.Sentinels, func(ordinal int32) (Running, error) {
 		ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 		defer cancel()
-		master := redis.NewMapStringStringCmd(ctx, "sentinel", "master", naming.RedisMasterSet)
+		master := redis.NewMapStringStringCmd(ctx, "sentinel", "master", c.masterName())
 		err := p.sentinel(c, ordinal).Process(ctx, master)
 		return Running{Name: naming.Member(naming.Sentinel, ordinal), Settings: master.Val()}, err
 	})

@@ -3,6 +3,7 @@
 package redis
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -183,13 +184,30 @@ func SpeaksTLS(pod corev1.PodSpec) bool {
 	return slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == pki.Redis })
 }
 
+// MasterName returns the name for which clients ask the Sentinels.
+func MasterName(env *v1alpha1.PawsEnvironment) string {
+	return cmp.Or(env.Spec.Redis.MasterName, naming.RedisMasterSet)
+}
+
+// WatchedName returns the name under which a Sentinel with this pod spec watches the master.
+func WatchedName(pod corev1.PodSpec) string {
+	for _, container := range pod.Containers {
+		for _, v := range container.Env {
+			if v.Name == redispod.MasterNameVariable {
+				return v.Value
+			}
+		}
+	}
+	return naming.RedisMasterSet
+}
+
 func podSpec(
 	env *v1alpha1.PawsEnvironment,
 	component string,
 	container *coreac.ContainerApplyConfiguration,
 ) *coreac.PodSpecApplyConfiguration {
 	keys := secretKeys(component)
-	if user := env.Spec.Redis.DefaultUser; user != nil && user.PasswordKey != "" && component == naming.Redis {
+	if user := defaultUser(env, component); user != nil && user.PasswordKey != "" {
 		keys = append(keys, user.PasswordKey)
 	}
 	secrets, secretsMount := pods.Secrets(keys...)
@@ -246,7 +264,11 @@ func server(env *v1alpha1.PawsEnvironment, image string) *coreac.ContainerApplyC
 }
 
 func sentinel(env *v1alpha1.PawsEnvironment, image string) *coreac.ContainerApplyConfiguration {
-	return coreac.Container().
+	container := coreac.Container()
+	if name := MasterName(env); name != naming.RedisMasterSet {
+		container.WithEnv(coreac.EnvVar().WithName(redispod.MasterNameVariable).WithValue(name))
+	}
+	return container.
 		WithName("sentinel").
 		WithImage(image).
 		WithCommand(pods.Program, "sentinel", "start").

@@ -17,11 +17,15 @@ func Exceptions() map[Account][]Exception {
 		{Right{"", "batch", "jobs", "", "create"}, jobs},
 		{Right{"", "batch", "jobs", "", "patch"}, jobs},
 		{Right{"", "batch", "jobs", "", "delete"}, jobs},
+		{Right{"", "discovery.k8s.io", "endpointslices", "", "create"}, routes},
+		{Right{"", "discovery.k8s.io", "endpointslices", "", "patch"}, routes},
+		{Right{"", "discovery.k8s.io", "endpointslices", "", "delete"}, routes},
 	}
 	for group, resources := range map[string][]string{
 		"":                          {"configmaps", "pods", "serviceaccounts", "services"},
 		"apps":                      {"deployments", "statefulsets"},
 		"batch":                     {"jobs"},
+		"discovery.k8s.io":          {"endpointslices"},
 		"networking.k8s.io":         {"networkpolicies"},
 		"paws360.io":                {"pawsenvironments"},
 		"policy":                    {"poddisruptionbudgets"},
@@ -43,6 +47,7 @@ func Exceptions() map[Account][]Exception {
 
 const (
 	jobs           = "the sample project has no app that runs once; TestOwnApplication starts one in another cluster"
+	routes         = "the sample project has no routes; TestRoutes_LeadToTheirRoles has them in another cluster"
 	leaderElection = "a local cluster has one manager without leader election; config/default enables it"
 	volumes        = "volumes of local clusters are folders without a limit; TestStorageGrows grows one of another cluster"
 	metrics        = "used only when metrics are read, which no pod of a local cluster does"

@@ -74,6 +74,10 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &apiv1alpha1.RedisParametersSpecApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RedisSpec"):
 		return &apiv1alpha1.RedisSpecApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RoutePortSpec"):
+		return &apiv1alpha1.RoutePortSpecApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RouteSpec"):
+		return &apiv1alpha1.RouteSpecApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("SecretReference"):
 		return &apiv1alpha1.SecretReferenceApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("SecretsStatus"):

@@ -23,6 +23,8 @@ type Settings struct {
 	EtcdReplicas     int32 `json:"etcdReplicas"`
 	// RedisTLS: Redis and Sentinel use TLS.
 	RedisTLS bool `json:"redisTLS,omitempty"`
+	// RedisMasterName is the name for which clients ask the Sentinels; empty for the usual one.
+	RedisMasterName string `json:"redisMasterName,omitempty"`
 	// Writers is the number of clients per route.
 	Writers int `json:"writers"`
 	// App is the URL of an app's page that needs the databases; empty for none.

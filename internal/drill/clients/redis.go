@@ -1,6 +1,7 @@
 package clients
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -64,7 +65,7 @@ func newRedis(s Settings, secrets Secrets, route string) *redis.Client {
 	}
 	o := redisOptions("", s.redisUser(), secrets.Redis, s.tls())
 	return redis.NewFailoverClient(&redis.FailoverOptions{
-		MasterName: naming.RedisMasterSet, SentinelAddrs: sentinels,
+		MasterName: cmp.Or(s.RedisMasterName, naming.RedisMasterSet), SentinelAddrs: sentinels,
 		SentinelUsername: s.redisUser(), SentinelPassword: secrets.Sentinel,
 		Username: o.Username, Password: o.Password, TLSConfig: o.TLSConfig,
 		MaxRetries: o.MaxRetries, Protocol: o.Protocol, DisableIdentity: o.DisableIdentity,

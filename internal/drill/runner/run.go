@@ -98,6 +98,7 @@ func (r *Runner) settings() clients.Settings {
 	s := clients.Settings{
 		Namespace: r.Env.Namespace, PostgresReplicas: spec.Postgres.Replicas, RedisReplicas: spec.Redis.Replicas,
 		Sentinels: spec.Redis.Sentinels, RedisTLS: spec.Redis.TLS, EtcdReplicas: spec.Etcd.Replicas, Writers: r.Writers,
+		RedisMasterName: spec.Redis.MasterName,
 	}
 	for _, a := range spec.Apps {
 		if a.DrillPath != "" {

@@ -212,6 +212,9 @@ func (c *Client) Hosts(ctx context.Context, env *v1alpha1.PawsEnvironment) ([]na
 	aliases := map[string][]string{
 		naming.ServicePatroniLeader: env.Spec.Postgres.Aliases, naming.ServiceRedisMaster: env.Spec.Redis.Aliases,
 	}
+	for _, r := range env.Spec.Routes {
+		aliases[naming.RouteService(r.Name)] = r.Aliases
+	}
 	for _, a := range env.Spec.Apps {
 		aliases[a.Name] = a.Aliases
 	}

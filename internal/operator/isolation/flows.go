@@ -7,6 +7,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/operator/route"
 )
 
 // flow allows one peer to open connections to the other's ports.
@@ -87,11 +88,14 @@ func infraFlows(env *v1alpha1.PawsEnvironment) []flow {
 			flow{client, redis, tcp(naming.PortRedis)},
 			flow{client, sentinel, tcp(naming.PortSentinel)})
 	}
-	if env.Spec.Postgres.Expose != nil {
+	if env.Spec.Postgres.Expose != nil || route.Exposes(env, naming.Postgres) {
 		list = append(list, flow{world, postgres, tcp(naming.PortPostgres)})
 	}
-	if env.Spec.Redis.Expose != nil {
+	if env.Spec.Redis.Expose != nil || route.Exposes(env, naming.Redis) {
 		list = append(list, flow{world, redis, tcp(naming.PortRedis)})
+	}
+	if route.Exposes(env, naming.Sentinel) {
+		list = append(list, flow{world, sentinel, tcp(naming.PortSentinel)})
 	}
 	return append(list, flow{world, drill, tcp(drillPort)}) // through the API server's proxy
 }

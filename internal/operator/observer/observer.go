@@ -155,7 +155,7 @@ func (o *Observer) Forget(ctx context.Context, env *v1alpha1.PawsEnvironment) {
 func RedisConfig(env *v1alpha1.PawsEnvironment, password, roots string) redis.Config {
 	c := redis.Config{
 		Namespace: env.Namespace, Replicas: env.Spec.Redis.Replicas, Sentinels: env.Spec.Redis.Sentinels,
-		Password: password, Timeout: MemberTimeout, TLS: env.Spec.Redis.TLS,
+		Password: password, Timeout: MemberTimeout, TLS: env.Spec.Redis.TLS, MasterName: env.Spec.Redis.MasterName,
 	}
 	if c.TLS {
 		c.Roots = roots

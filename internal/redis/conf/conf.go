@@ -2,6 +2,7 @@
 package conf
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -100,6 +101,8 @@ func Effective(name, value string) string {
 // Sentinel is the configuration of a Sentinel.
 type Sentinel struct {
 	TLS, Data, Host string
+	// Name is the name under which it watches the master; empty for the usual one.
+	Name string
 	// Master is the host of the master, Quorum how many Sentinels must consider it down for a failover.
 	Master string
 	Quorum int
@@ -115,11 +118,26 @@ type Sentinel struct {
 func (s Sentinel) File() string {
 	return transport(s.TLS, naming.PortSentinel) +
 		render([]setting{{"bind", "* -::*"}, {"protected-mode", "no"}, {"dir", s.Data}}) +
-		s.Users + render(s.settings()) + s.State
+		s.Users + render(s.settings()) + s.renamedState()
+}
+
+func (s Sentinel) name() string { return cmp.Or(s.Name, naming.RedisMasterSet) }
+
+// renamedState returns the state with the current name of the master. Sentinel does not start with another one.
+func (s Sentinel) renamedState() string {
+	var state strings.Builder
+	for line := range strings.Lines(s.State) {
+		words := strings.Fields(line)
+		if len(words) > 3 { // sentinel KEY NAME VALUE...
+			words[2] = s.name()
+		}
+		state.WriteString(strings.Join(words, " ") + "\n")
+	}
+	return state.String()
 }
 
 func (s Sentinel) settings() []setting {
-	set := naming.RedisMasterSet + " "
+	set := s.name() + " "
 	monitored := s.Master
 	if monitored == "" {
 		monitored = "master"

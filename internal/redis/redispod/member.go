@@ -26,6 +26,8 @@ const (
 	SettingsDir = "/etc/pawskind/redis"
 	// SettingsFile has Settings as JSON.
 	SettingsFile = "settings.json"
+	// MasterNameVariable has the name under which a Sentinel watches the master, if that is not the usual one.
+	MasterNameVariable = "MASTER_NAME"
 
 	dataDir       = "/data"
 	answerTimeout = time.Second

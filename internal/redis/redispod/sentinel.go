@@ -32,7 +32,7 @@ func StartSentinel(ctx context.Context) error {
 		master = m.findMaster(ctx)
 	}
 	sentinel := conf.Sentinel{
-		TLS: m.tls, Data: m.data, Host: m.pod.Host(), Master: master,
+		TLS: m.tls, Data: m.data, Host: m.pod.Host(), Master: master, Name: os.Getenv(MasterNameVariable),
 		Quorum: m.Quorum, DownAfterMilliseconds: m.DownAfterMilliseconds,
 		Password: m.secrets.Get(naming.KeyRedisMonitor), Users: m.users(naming.Sentinel), State: state,
 	}

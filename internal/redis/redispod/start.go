@@ -95,7 +95,7 @@ func (m *member) awaitSuccessor(ctx context.Context, start *replication.Start) {
 			return
 		}
 		for _, sentinel := range m.sentinels(ctx) {
-			if _, err := sentinel.Do(ctx, "sentinel", "failover", naming.RedisMasterSet); err == nil {
+			if _, err := replication.AskSentinel(ctx, sentinel, "failover"); err == nil {
 				break
 			}
 		}

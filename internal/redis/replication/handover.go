@@ -83,7 +83,7 @@ func (h *Handover) CaughtUp(ctx context.Context) (bool, error) {
 		}
 	}
 	for _, sentinel := range h.Sentinels(ctx) {
-		answer, err := sentinel.Do(ctx, "sentinel", "replicas", naming.RedisMasterSet)
+		answer, err := AskSentinel(ctx, sentinel, "replicas")
 		if err == nil {
 			h.sentinel, h.progress.Candidates = sentinel, candidates(answer)
 			return h.progress.Complete(), nil
@@ -126,7 +126,7 @@ func (h *Handover) Promote(ctx context.Context) (string, error) {
 	var successor string
 	var refused error
 	for ctx.Err() == nil && successor == "" {
-		if _, err := h.sentinel.Do(ctx, "sentinel", "failover", naming.RedisMasterSet); err != nil {
+		if _, err := AskSentinel(ctx, h.sentinel, "failover"); err != nil {
 			refused = err // such as NOGOODSLAVE, which can pass
 		}
 		round, done := context.WithTimeout(ctx, failoverInterval)

@@ -31,6 +31,9 @@ func (n node) Do(_ context.Context, command ...string) (any, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	text := strings.Join(command, " ")
+	if text == "sentinel masters" {
+		return []any{[]any{"name", "shopset"}}, nil
+	}
 	n.asked = append(n.asked, n.name+" "+text)
 	switch {
 	case text == "info replication" && n.name == n.master:
@@ -47,19 +50,19 @@ func (n node) Do(_ context.Context, command ...string) (any, error) {
 		return []any{"master"}, nil
 	case text == "role":
 		return []any{"slave"}, nil
-	case text == "sentinel replicas mymaster":
+	case text == "sentinel replicas shopset":
 		rows := make([]any, n.candidates)
 		for i := range rows {
 			rows[i] = []any{"flags", "slave"}
 		}
 		return rows, nil
-	case text == "sentinel failover mymaster":
+	case text == "sentinel failover shopset":
 		if n.refuses > 0 {
 			n.refuses--
 			return nil, errors.New("NOGOODSLAVE")
 		}
 		n.master = two
-	case text == "sentinel get-master-addr-by-name mymaster":
+	case text == "sentinel get-master-addr-by-name shopset":
 		return []any{n.master, "6379"}, nil
 	}
 	return "OK", nil
@@ -86,9 +89,9 @@ func TestHandover_PausesWritesUntilAReplicaIsPromoted(t *testing.T) {
 	h.AwaitSentinels(t.Context(), successor, 1)
 	rest := strings.Join(c.asked, "\n") + "\n"
 	for _, command := range []string{
-		"redis-1 client pause 30000 WRITE", "redis-2 info replication", "sentinel-1 sentinel failover mymaster",
+		"redis-1 client pause 30000 WRITE", "redis-2 info replication", "sentinel-1 sentinel failover shopset",
 		"redis-2 role", "redis-1 replicaof redis-2 6379", "redis-1 client kill type normal",
-		"redis-3 replicaof redis-2 6379", "sentinel-1 sentinel get-master-addr-by-name mymaster",
+		"redis-3 replicaof redis-2 6379", "sentinel-1 sentinel get-master-addr-by-name shopset",
 	} {
 		_, after, found := strings.Cut(rest, command+"\n")
 		require.True(t, found, "%q is sent in turn:\n%s", command, strings.Join(c.asked, "\n"))

@@ -6,8 +6,6 @@ import (
 	"context"
 	"strconv"
 	"strings"
-
-	"github.com/paws360/pawskind/internal/naming"
 )
 
 // Client sends commands to a Redis server or a Sentinel. The answer is a string, an int64, nil, or a []any of these.
@@ -103,7 +101,7 @@ func Followed(servers []Status) string {
 
 // AnnouncedMaster returns the host that a Sentinel announces as the master. It is empty if it does not answer.
 func AnnouncedMaster(ctx context.Context, sentinel Client) string {
-	return first(sentinel.Do(ctx, "sentinel", "get-master-addr-by-name", naming.RedisMasterSet))
+	return first(AskSentinel(ctx, sentinel, "get-master-addr-by-name"))
 }
 
 // first returns the first element of an answer with a list.

@@ -2,12 +2,11 @@ package replication
 
 import (
 	"context"
+	"fmt"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
-
-	"github.com/paws360/pawskind/internal/naming"
 )
 
 // View is what one Sentinel reports of the master.
@@ -34,17 +33,40 @@ type Views struct {
 func FetchViews(ctx context.Context, sentinels []Client) Views {
 	views := Views{Asked: len(sentinels)}
 	for _, view := range each(sentinels, func(sentinel Client) View {
-		answer, err := sentinel.Do(ctx, "sentinel", "master", naming.RedisMasterSet)
+		fields, err := fetchMaster(ctx, sentinel)
 		if err != nil {
 			return View{}
 		}
-		return readView(pairs(answer))
+		return readView(fields)
 	}) {
 		if view.Master != "" {
 			views.Answers = append(views.Answers, view)
 		}
 	}
 	return views
+}
+
+// fetchMaster returns the fields of the only master that a Sentinel watches.
+func fetchMaster(ctx context.Context, sentinel Client) (map[string]string, error) {
+	answer, err := sentinel.Do(ctx, "sentinel", "masters")
+	if err != nil {
+		return nil, err
+	}
+	rows, _ := answer.([]any)
+	if len(rows) != 1 {
+		return nil, fmt.Errorf("expected one master at the Sentinel, found %d", len(rows))
+	}
+	return pairs(rows[0]), nil
+}
+
+// AskSentinel sends a subcommand of SENTINEL that takes the name of the master. It fetches that name first, because
+// the name can change while a server runs.
+func AskSentinel(ctx context.Context, sentinel Client, subcommand string) (any, error) {
+	fields, err := fetchMaster(ctx, sentinel)
+	if err != nil {
+		return nil, err
+	}
+	return sentinel.Do(ctx, "sentinel", subcommand, fields["name"])
 }
 
 func readView(fields map[string]string) View {

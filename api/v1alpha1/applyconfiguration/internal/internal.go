@@ -655,6 +655,14 @@ var schemaYAML = typed.YAMLObject(`types:
         quorum: 2
         replicas: 3
         sentinels: 3
+    - name: routes
+      type:
+        list:
+          elementType:
+            namedType: com.github.paws360.pawskind.api.v1alpha1.RouteSpec
+          elementRelationship: associative
+          keys:
+          - name
     - name: secretsRef
       type:
         namedType: com.github.paws360.pawskind.api.v1alpha1.SecretReference
@@ -861,6 +869,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: image
       type:
         scalar: string
+    - name: masterName
+      type:
+        scalar: string
     - name: minReplicasToWrite
       type:
         scalar: numeric
@@ -879,6 +890,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: resources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
+    - name: sentinelDefaultUser
+      type:
+        namedType: com.github.paws360.pawskind.api.v1alpha1.RedisDefaultUserSpec
     - name: sentinelResources
       type:
         namedType: io.k8s.api.core.v1.ResourceRequirements
@@ -896,6 +910,40 @@ var schemaYAML = typed.YAMLObject(`types:
         scalar: boolean
       default: false
 - name: com.github.paws360.pawskind.api.v1alpha1.RestartPolicy
+  scalar: string
+- name: com.github.paws360.pawskind.api.v1alpha1.RoutePortSpec
+  map:
+    fields:
+    - name: expose
+      type:
+        namedType: com.github.paws360.pawskind.api.v1alpha1.ExposeSpec
+    - name: port
+      type:
+        scalar: numeric
+    - name: to
+      type:
+        namedType: com.github.paws360.pawskind.api.v1alpha1.RouteTarget
+- name: com.github.paws360.pawskind.api.v1alpha1.RouteSpec
+  map:
+    fields:
+    - name: aliases
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: associative
+    - name: name
+      type:
+        scalar: string
+    - name: ports
+      type:
+        list:
+          elementType:
+            namedType: com.github.paws360.pawskind.api.v1alpha1.RoutePortSpec
+          elementRelationship: associative
+          keys:
+          - port
+- name: com.github.paws360.pawskind.api.v1alpha1.RouteTarget
   scalar: string
 - name: com.github.paws360.pawskind.api.v1alpha1.SecretReference
   map:

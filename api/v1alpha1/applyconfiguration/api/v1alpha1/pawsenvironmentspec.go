@@ -17,6 +17,8 @@ type PawsEnvironmentSpecApplyConfiguration struct {
 	Redis *RedisSpecApplyConfiguration `json:"redis,omitempty"`
 	// Apps are the application services, started once what they depend on is ready.
 	Apps []AppSpecApplyConfiguration `json:"apps,omitempty"`
+	// Routes are more host names and ports by which apps reach roles of the databases.
+	Routes []RouteSpecApplyConfiguration `json:"routes,omitempty"`
 	// SecretsRef names the Secret with the passwords that you want. It is in the
 	// environment's namespace, and the operator never writes it. When its values
 	// change, the operator rotates the passwords while everything runs.
@@ -74,6 +76,19 @@ func (b *PawsEnvironmentSpecApplyConfiguration) WithApps(values ...*AppSpecApply
 			panic("nil value passed to WithApps")
 		}
 		b.Apps = append(b.Apps, *values[i])
+	}
+	return b
+}
+
+// WithRoutes adds the given value to the Routes field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Routes field.
+func (b *PawsEnvironmentSpecApplyConfiguration) WithRoutes(values ...*RouteSpecApplyConfiguration) *PawsEnvironmentSpecApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithRoutes")
+		}
+		b.Routes = append(b.Routes, *values[i])
 	}
 	return b
 }

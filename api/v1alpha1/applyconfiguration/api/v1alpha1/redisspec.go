@@ -34,6 +34,12 @@ type RedisSpecApplyConfiguration struct {
 	// DefaultUser lets clients in that send no user name. It has the rights of the
 	// user paws360.
 	DefaultUser *RedisDefaultUserSpecApplyConfiguration `json:"defaultUser,omitempty"`
+	// SentinelDefaultUser lets clients of the Sentinels in that send no user name. It
+	// has the rights of the user paws360.
+	SentinelDefaultUser *RedisDefaultUserSpecApplyConfiguration `json:"sentinelDefaultUser,omitempty"`
+	// MasterName is the name for which clients ask the Sentinels; mymaster if it is
+	// empty. Changing it restarts all Sentinels together.
+	MasterName *string `json:"masterName,omitempty"`
 	// Image overrides the operator's image for Redis and Sentinel.
 	Image *string `json:"image,omitempty"`
 	// Storage is each Redis server's volume.
@@ -123,6 +129,22 @@ func (b *RedisSpecApplyConfiguration) WithParameters(value *RedisParametersSpecA
 // If called multiple times, the DefaultUser field is set to the value of the last call.
 func (b *RedisSpecApplyConfiguration) WithDefaultUser(value *RedisDefaultUserSpecApplyConfiguration) *RedisSpecApplyConfiguration {
 	b.DefaultUser = value
+	return b
+}
+
+// WithSentinelDefaultUser sets the SentinelDefaultUser field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the SentinelDefaultUser field is set to the value of the last call.
+func (b *RedisSpecApplyConfiguration) WithSentinelDefaultUser(value *RedisDefaultUserSpecApplyConfiguration) *RedisSpecApplyConfiguration {
+	b.SentinelDefaultUser = value
+	return b
+}
+
+// WithMasterName sets the MasterName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the MasterName field is set to the value of the last call.
+func (b *RedisSpecApplyConfiguration) WithMasterName(value string) *RedisSpecApplyConfiguration {
+	b.MasterName = &value
 	return b
 }
 
