@@ -177,8 +177,8 @@ func planTable(folder string, p plan.Plan) [][]string {
 		database *project.Database
 	}{{"PostgreSQL", p.Stack.Postgres}, {"Redis", p.Stack.Redis}, {"etcd", p.Stack.Etcd}} {
 		if d.database != nil {
-			table = append(table, []string{d.name, "highly available", plan.FirstOf(d.database.Aliases), ""})
+			table = append(table, []string{d.name, "highly available", plan.NamesOf(d.database), ""})
 		}
 	}
-	return table
+	return append(table, plan.RouteRows(p.Stack)...)
 }

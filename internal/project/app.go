@@ -105,7 +105,9 @@ type MountedFile struct {
 // Database is a PostgreSQL or Redis that the project's own files describe. The highly available one of the
 // environment takes its place.
 type Database struct {
-	// Aliases are the host names by which apps reach it.
+	// Service is the first service of the Compose file that it replaces.
+	Service string `json:"-"`
+	// Aliases are the host names by which apps reach its leader at the usual port.
 	Aliases []string `json:"aliases,omitempty"`
 	// Version is the major version that the project asks for; empty for any.
 	Version string `json:"version,omitempty"`
@@ -128,17 +130,22 @@ type Database struct {
 	InitScripts []string `json:"initScripts,omitempty"`
 	// InitFiles are the files and folders of this machine that the service has where it looks for scripts.
 	InitFiles []Volume `json:"-"`
+	// Moved are the places of InitFiles by the paths that the first script has for them.
+	Moved map[string]string `json:"-"`
 	// Port is the port on the developer's machine; 0 if the project publishes none.
 	Port int `json:"port,omitempty"`
 	// Others are the logins and databases of further servers that pawskind.yaml makes a part of this cluster.
 	Others []Login `json:"others,omitempty"`
+	// Sentinel is set for a Redis whose clients use Sentinels.
+	Sentinel *Sentinel `json:"sentinel,omitempty"`
 }
 
 // DatabaseHosts returns the host names of PostgreSQL and Redis, in lower case.
-func (s Stack) DatabaseHosts() (names []string) {
-	for _, d := range []*Database{s.Postgres, s.Redis} {
-		if d != nil {
-			names = append(names, d.Aliases...)
+func (s Stack) DatabaseHosts() []string {
+	names := s.HostsOf("postgres")
+	for _, name := range s.HostsOf("redis") {
+		if !slices.Contains(names, name) { // a proxy can lead to both
+			names = append(names, name)
 		}
 	}
 	return names
@@ -175,6 +182,8 @@ type Stack struct {
 	Postgres *Database `json:"postgres,omitempty"`
 	Redis    *Database `json:"redis,omitempty"`
 	Etcd     *Database `json:"etcd,omitempty"`
+	// Routes are the other host names and ports of the databases.
+	Routes []Route `json:"routes,omitempty"`
 	// Networks are those of Docker Compose that need the databases, and Replaced the services for which these stand in.
 	Networks []Network `json:"-"`
 	Replaced []string  `json:"-"`

@@ -50,8 +50,11 @@ func (c *Config) applyPorts() {
 	}
 }
 
-// eachPort visits the published ports of the apps, each with a name.
+// eachPort visits the published ports of the routes and the apps, each with a name.
 func (c *Config) eachPort(visit func(name string, port *int)) {
+	for _, p := range c.Stack.PublishedRoutes() {
+		visit(fmt.Sprintf("route %s %d", p.Name, p.Port), &p.HostPort)
+	}
 	for i := range c.Stack.Apps {
 		app := &c.Stack.Apps[i]
 		if app.HostPort != 0 {
@@ -84,14 +87,7 @@ func (c *Config) adoptPorts() {
 			taken[port] = true
 		}
 	}
-	for _, app := range c.Stack.Apps {
-		taken[app.HostPort] = true
-		if app.Container != nil {
-			for _, p := range app.Container.Ports {
-				taken[p.HostPort] = true
-			}
-		}
-	}
+	c.eachPort(func(_ string, port *int) { taken[*port] = true })
 	for key, port := range map[string]*int{"ports.postgres": &c.Ports.Postgres, "ports.redis": &c.Ports.Redis} {
 		database := c.Stack.Postgres
 		if key == "ports.redis" {
@@ -103,6 +99,11 @@ func (c *Config) adoptPorts() {
 			*port = database.Port
 		case taken[*port]:
 			*port += 10000
+		}
+	}
+	for _, p := range c.Stack.PublishedRoutes() {
+		if p.HostPort == c.Ports.Postgres || p.HostPort == c.Ports.Redis { // the user has set that
+			p.HostPort = 0
 		}
 	}
 }

@@ -33,3 +33,12 @@ func TestChoosePorts_KeepsThemForEachCluster(t *testing.T) {
 	require.NoError(t, other.ChoosePorts())
 	require.NotEqual(t, first.Ports.Postgres, other.Ports.Postgres)
 }
+
+func TestChoosePorts_MakesRoomForRoutes(t *testing.T) {
+	c, err := Load(t.TempDir(), nil, map[string]string{"ports.redis": "6380"})
+	require.NoError(t, err)
+	c.Stack = &Stack{Routes: []Route{{Ports: []RoutePort{{HostPort: 5432}, {HostPort: 6380}}}}}
+	require.NoError(t, c.ChoosePorts())
+	require.Equal(t, 15432, c.Ports.Postgres)
+	require.Equal(t, []RoutePort{{HostPort: 5432}, {}}, c.Stack.Routes[0].Ports, "the user's setting counts first")
+}

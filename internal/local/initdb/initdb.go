@@ -161,10 +161,27 @@ func (s *Scripts) archive(out io.Writer) error {
 			if err != nil {
 				return err
 			}
-			return add(s.target(file), int64(info.Mode().Perm()|0o444), content)
+			if len(s.database.Moved) > 0 && file == s.database.InitScripts[0] {
+				content = movePaths(content, s.database.Moved)
+			}
+			inner, _ := filepath.Rel(v.Source, file)
+			return add(path.Join(v.Target, filepath.ToSlash(inner)), int64(info.Mode().Perm()|0o444), content)
 		}))
 	}
 	return errors.Join(err, archive.Close())
+}
+
+var absolutePath = regexp.MustCompile(`[\w.-]*/[\w./-]+`)
+
+// movePaths replaces the paths of files and folders in a script.
+func movePaths(script []byte, moved map[string]string) []byte {
+	return absolutePath.ReplaceAllFunc(script, func(word []byte) []byte {
+		name := path.Clean(string(word))
+		if moved[name] == "" {
+			return word
+		}
+		return []byte(moved[name] + strings.TrimPrefix(string(word), name))
+	})
 }
 
 var shellName = regexp.MustCompile(`^[A-Za-z_]\w*$`)

@@ -52,3 +52,9 @@ func TestArchive_HasTheFilesOfALinkedFolder(t *testing.T) {
 	}
 	require.Contains(t, names, patroni.InitFolder+"/seed.sql")
 }
+
+func TestMovePaths_ReplacesWholePaths(t *testing.T) {
+	moved := map[string]string{"/sql": "/new/sql", "/a.sql": "/new/a.sql"}
+	require.Equal(t, `psql -f /new/a.sql -f /other/a.sql; for f in /new/sql/*.sql`,
+		string(movePaths([]byte(`psql -f /a.sql -f /other/a.sql; for f in /sql/*.sql`), moved)))
+}

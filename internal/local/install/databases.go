@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/patroni"
@@ -20,6 +21,7 @@ const (
 	keyCompose         = "COMPOSE_"
 	keyComposePostgres = keyCompose + "POSTGRES_PASSWORD"
 	keyComposeRedis    = keyCompose + "REDIS_PASSWORD"
+	keyComposeSentinel = keyCompose + "SENTINEL_PASSWORD"
 )
 
 // addDatabases gives the databases the host names, logins and settings that the apps expect.
@@ -53,7 +55,31 @@ func addDatabases(env *v1alpha1.PawsEnvironment, stack project.Stack) {
 		if db.Password != "" {
 			env.Spec.Redis.DefaultUser.PasswordKey = keyComposeRedis
 		}
+		if db.Sentinel != nil {
+			env.Spec.Redis.MasterName = db.Sentinel.MasterName
+			env.Spec.Redis.SentinelDefaultUser = &v1alpha1.RedisDefaultUserSpec{}
+			if db.Sentinel.Password != "" {
+				env.Spec.Redis.SentinelDefaultUser.PasswordKey = keyComposeSentinel
+			}
+		}
 	}
+	for _, r := range stack.Routes {
+		if !slices.ContainsFunc(env.Spec.Routes, func(own v1alpha1.RouteSpec) bool { return own.Name == r.Name }) {
+			env.Spec.Routes = append(env.Spec.Routes, routeSpec(r))
+		}
+	}
+}
+
+func routeSpec(r project.Route) v1alpha1.RouteSpec {
+	spec := v1alpha1.RouteSpec{Name: r.Name, Aliases: r.Aliases}
+	for _, p := range r.Ports {
+		port := v1alpha1.RoutePortSpec{Port: int32(p.Port), To: v1alpha1.RouteTarget(p.To)}
+		if p.HostPort != 0 {
+			port.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePort(p.HostPort)}
+		}
+		spec.Ports = append(spec.Ports, port)
+	}
+	return spec
 }
 
 // login is a user of the project's files with the key of its password.
@@ -182,28 +208,31 @@ func ComposePasswords(stack project.Stack) map[string]string {
 	if db := stack.Redis; db != nil && db.Password != "" {
 		passwords[keyComposeRedis] = db.Password
 	}
+	if db := stack.Redis; db != nil && db.Sentinel != nil && db.Sentinel.Password != "" {
+		passwords[keyComposeSentinel] = db.Sentinel.Password
+	}
 	return passwords
 }
 
 // Notes returns what a user should know of the databases of a stack.
 func Notes(stack project.Stack) []project.Note {
 	var notes []project.Note
-	if db := stack.Postgres; db != nil && len(db.Aliases) > 0 {
+	if db := stack.Postgres; db != nil && db.Service != "" {
 		for _, name := range tooLow(db.Parameters) {
 			notes = append(notes, project.Note{Text: fmt.Sprintf(
 				"%s has %s = %d in the environment, not %s: Patroni applies no lower value",
-				db.Aliases[0], name, patroni.Minimums[name], db.Parameters[name],
+				db.Service, name, patroni.Minimums[name], db.Parameters[name],
 			)})
 		}
 		if db.Version == "" {
 			notes = append(notes, project.Note{
-				Text: db.Aliases[0] + " names no version, so it is PostgreSQL 17. To choose another, add to pawskind.yaml: " +
+				Text: db.Service + " names no version, so it is PostgreSQL 17. To choose another, add to pawskind.yaml: " +
 					"spec: {postgres: {version: \"18\"}}",
 			})
 		}
 		if runs := PostgresVersion(db.Version); runs != db.Version {
 			notes = append(notes, project.Note{
-				Text: fmt.Sprintf("%s is PostgreSQL %s in the environment, not %s", db.Aliases[0], runs, db.Version),
+				Text: fmt.Sprintf("%s is PostgreSQL %s in the environment, not %s", db.Service, runs, db.Version),
 			})
 		}
 	}

@@ -153,6 +153,13 @@ func publish(env *v1alpha1.PawsEnvironment) {
 
 // UseNodePorts gives the apps the node ports of an existing cluster.
 func UseNodePorts(env *v1alpha1.PawsEnvironment, record cluster.Record) {
+	for _, r := range env.Spec.Routes {
+		for _, p := range r.Ports {
+			if p.Expose != nil {
+				p.Expose.NodePort = record.NodePort(p.Expose.NodePort)
+			}
+		}
+	}
 	for i := range env.Spec.Apps {
 		app := &env.Spec.Apps[i]
 		if app.Expose != nil {

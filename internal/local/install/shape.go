@@ -39,6 +39,9 @@ func shapeOf(env *v1alpha1.PawsEnvironment) shape {
 		Etcd: env.Spec.Etcd.Replicas, Postgres: env.Spec.Postgres.Version, Locale: env.Spec.Postgres.Locale,
 		Hosts: append(append([]string{}, env.Spec.Postgres.Aliases...), env.Spec.Redis.Aliases...),
 	}
+	for _, r := range env.Spec.Routes {
+		s.Hosts = append(s.Hosts, r.Aliases...)
+	}
 	if s.Etcd == 0 {
 		s.Etcd = 3
 	}
@@ -59,7 +62,10 @@ func shapeFile(root, namespace string) string { return filepath.Join(root, names
 // SaveShape stores the environment's shape next to its data.
 func SaveShape(root string, env *v1alpha1.PawsEnvironment) error {
 	next, saved := shapeOf(env), savedShape(root, env.Namespace)
-	used := saved.isUsed() || len(env.Spec.Postgres.Aliases) > 0
+	used := saved.isUsed() || len(env.Spec.Postgres.Aliases) > 0 ||
+		slices.ContainsFunc(env.Spec.Routes, func(r v1alpha1.RouteSpec) bool {
+			return len(r.Ports) > 0 && r.Ports[0].To == v1alpha1.ToPostgresLeader
+		})
 	for _, a := range env.Spec.Apps {
 		next.Apps = append(next.Apps, a.Name)
 		used = used || slices.Contains(a.DependsOn, naming.Postgres)

@@ -10,7 +10,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -42,6 +44,27 @@ type Wanted struct {
 	// Project is the name of the Compose project, and Networks are its networks.
 	Project  string
 	Networks []project.Network
+}
+
+// Ports returns the ports of the node by the ports at which services expect the databases. All names have one address,
+// so the ports of replicas lead to the leader, too. Sentinels answer with names that Docker cannot resolve.
+func Ports(stack project.Stack) map[int]int32 {
+	leaders := map[string]int32{naming.Postgres: cluster.NodePortPostgres, naming.Redis: cluster.NodePortRedis}
+	ports := map[int]int32{}
+	for _, route := range stack.Routes {
+		for _, p := range route.Ports {
+			if p.To != project.ToSentinels {
+				ports[p.Port] = leaders[p.To.Database()]
+			}
+		}
+	}
+	if stack.Postgres != nil {
+		ports[naming.PortPostgres] = cluster.NodePortPostgres
+	}
+	if stack.Redis != nil {
+		ports[naming.PortRedis] = cluster.NodePortRedis
+	}
+	return ports
 }
 
 func (p Proxy) name() string { return p.Cluster + "-databases" }

@@ -4,6 +4,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/project"
 )
 
 func TestOwner_FindsAnotherContainerOfTheName(t *testing.T) {
@@ -14,4 +17,11 @@ func TestOwner_FindsAnotherContainerOfTheName(t *testing.T) {
 	container, name := p.owner(own+"/shop-db-1 shop-db-1 DB\n", names)
 	require.Equal(t, "shop-db-1", container)
 	require.Equal(t, "DB", name)
+}
+
+func TestPorts_HaveThoseOfAProxy(t *testing.T) {
+	stack := project.Stack{Postgres: &project.Database{}, Routes: []project.Route{{Ports: []project.RoutePort{
+		{Port: 5000, To: project.ToPostgresLeader}, {Port: 26379, To: project.ToSentinels},
+	}}}}
+	require.Equal(t, map[int]int32{5000: cluster.NodePortPostgres, 5432: cluster.NodePortPostgres}, Ports(stack))
 }

@@ -90,6 +90,9 @@ func requiredPorts(c *project.Config) []Port {
 	if c.Stack == nil {
 		return ports
 	}
+	for _, p := range c.Stack.PublishedRoutes() {
+		ports = append(ports, Port{Number: p.HostPort, Purpose: p.Service, Key: "ports: auto"})
+	}
 	for _, a := range c.Stack.Apps {
 		if a.HostPort != 0 {
 			ports = append(ports, Port{Number: a.HostPort, Purpose: a.Name, Key: "apps." + a.Name + ".hostPort"})

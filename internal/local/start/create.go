@@ -73,6 +73,9 @@ func (s *Start) setUpStorage(ctx context.Context) error {
 func (s *Start) clusterConfig(image string) cluster.Config {
 	kubeadm, containerd := nodeimage.KindPatches()
 	ports := workspace.DatabasePorts(s.Config)
+	for _, p := range s.Config.Stack.PublishedRoutes() {
+		ports = append(ports, cluster.PortMapping{Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort)})
+	}
 	for _, app := range s.Config.Stack.Apps {
 		if app.HostPort != 0 {
 			ports = append(ports, cluster.PortMapping{Host: int32(app.HostPort), Node: cluster.NodePort(app.HostPort)})

@@ -27,14 +27,8 @@ func (s *Start) joinCompose(ctx context.Context) error {
 		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
 	}
 	wanted := join.Wanted{
-		Image: image, Node: cluster.ControlPlane(s.Config.Name), Ports: map[int]int32{}, Project: joined.Name,
-		Networks: s.Config.Stack.Networks, Names: s.Config.Stack.DatabaseHosts(),
-	}
-	if s.Config.Stack.Postgres != nil {
-		wanted.Ports[5432] = cluster.NodePortPostgres
-	}
-	if s.Config.Stack.Redis != nil {
-		wanted.Ports[6379] = cluster.NodePortRedis
+		Image: image, Node: cluster.ControlPlane(s.Config.Name), Ports: join.Ports(*s.Config.Stack),
+		Project: joined.Name, Networks: s.Config.Stack.Networks, Names: s.Config.Stack.DatabaseHosts(),
 	}
 	program, err := os.Executable()
 	if err != nil {

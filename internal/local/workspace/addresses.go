@@ -27,6 +27,11 @@ func (w *Workspace) Addresses(env *v1alpha1.PawsEnvironment) []Address {
 		}
 		list = append(list, w.furtherAddresses(app.Name, at)...)
 	}
+	if w.Config.Stack != nil {
+		for _, p := range w.Config.Stack.PublishedRoutes() {
+			list = append(list, Address{p.Service, at(p.HostPort)})
+		}
+	}
 	user, name := w.DatabaseLogin()
 	return append(list,
 		Address{"PostgreSQL", "postgresql://" + user + "@" + at(w.Config.Ports.Postgres) + "/" + name},

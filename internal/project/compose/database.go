@@ -1,6 +1,8 @@
 package compose
 
 import (
+	"cmp"
+	"net/url"
 	"os"
 	"path"
 	"path/filepath"
@@ -14,48 +16,65 @@ import (
 	"github.com/paws360/pawskind/internal/project"
 )
 
-// database returns what both kinds of databases have in common. The first server stands for all.
-func (r *reader) database(servers []types.ServiceConfig, port uint32) *project.Database {
+// database returns what both kinds of databases have in common, or nil if none is replaced. The first server stands for
+// all.
+func (r *reader) database(kind string) *project.Database {
+	if len(r.replaced[kind]) == 0 {
+		return nil
+	}
+	first := r.replaced[kind][0]
+	return &project.Database{Service: first.Name, Version: first.version()}
+}
+
+// etcd returns the replaced stores of Patroni, or nil.
+func (r *reader) etcd() *project.Database {
+	servers := r.servers(etcd)
 	if len(servers) == 0 {
 		return nil
 	}
 	d := &project.Database{Version: majorVersion(BaseImage(servers[0]))}
 	for _, s := range servers {
-		for _, name := range r.hosts(s) {
-			if !slices.Contains(d.Aliases, name) {
-				d.Aliases = append(d.Aliases, name)
-			}
-		}
+		d.Aliases = appendNew(d.Aliases, r.hosts(s)...)
 		for _, p := range s.Ports {
-			if published, err := strconv.Atoi(p.Published); err == nil && p.Target == port && d.Port == 0 {
+			if published, err := strconv.Atoi(p.Published); err == nil && p.Target == 2379 && d.Port == 0 {
 				d.Port = published
 			}
 		}
+	}
+	if i := slices.IndexFunc(servers, func(s types.ServiceConfig) bool { return len(s.Ports) > 0 }); i >= 0 {
+		r.note(r.lines.find(servers[i].Name, "ports", ""),
+			"The environment's etcd takes the place of %s, and publishes no port", servers[i].Name)
 	}
 	return d
 }
 
 func (r *reader) postgres() *project.Database {
-	servers := r.servers(postgres)
-	d := r.database(servers, 5432)
+	d := r.database(postgres)
 	if d == nil {
 		return nil
 	}
-	first := servers[0]
-	login := r.login(first)
+	m := r.replaced[postgres][0]
+	first, login := m.ServiceConfig, r.login(m)
 	d.User, d.Password, d.Name = login.User, login.Password, login.Name
 	d.InitScripts, d.InitFiles = r.initScripts(first)
 	d.Env, d.Trust = r.environment(first), r.setting(first, "POSTGRES_HOST_AUTH_METHOD") == "trust"
 	// Older images let everybody in then, and newer ones do not start.
-	if d.Password == "" && !memberOf(first, first) && !isProvided(first) {
+	if d.Password == "" && !m.elects() && !isProvided(first) {
 		d.Trust = true
 	}
 	d.Locale = r.locale(first)
 	d.PostGIS = imageName(BaseImage(first)) == "postgis"
-	d.Parameters = r.parameters(first)
-	for _, s := range servers[1:] {
-		if other := r.login(s); !memberOf(first, s) && (other.User != d.User || other.Name != d.Name) {
-			other.Service = s.Name
+	if m.patroni != nil {
+		r.addPatroni(d, m)
+	} else {
+		d.Parameters = r.parameters(first)
+	}
+	for _, c := range r.clusters {
+		if c[0] == m || c[0].kind != postgres {
+			continue
+		}
+		if other := r.login(c[0]); other.User != d.User || other.Name != d.Name {
+			other.Service = c[0].Name
 			d.Others = append(d.Others, other)
 		}
 	}
@@ -88,23 +107,36 @@ func (r *reader) locale(s types.ServiceConfig) string {
 }
 
 // login returns the user and the database that a server sets up. The defaults are those of the official image.
-func (r *reader) login(s types.ServiceConfig) project.Login {
-	l := project.Login{
-		User: r.setting(s, "POSTGRES_USER", "POSTGRESQL_USERNAME", "PATRONI_SUPERUSER_USERNAME"),
-		Password: r.setting(s, "POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "PATRONI_SUPERUSER_PASSWORD",
-			"POSTGRES_PASS"),
-		Name: r.setting(s, "POSTGRES_DB", "POSTGRESQL_DATABASE", "POSTGRES_DBNAME"),
+func (r *reader) login(m *member) project.Login {
+	var l, used project.Login
+	if m.patroni != nil {
+		l = r.superuser(m)
 	}
-	if l.User == "" {
-		l.User = "postgres"
+	if m.elects() {
+		used = r.usedLogin()
 	}
-	if l.Name == "" {
-		l.Name = r.usedDatabase(s)
+	if used.Name != "" && r.createsDatabase(used.Name) {
+		used.Name = ""
 	}
-	if l.Name == "" {
-		l.Name = l.User
+	s := m.ServiceConfig
+	l.User = cmp.Or(l.User, r.setting(s, "POSTGRES_USER", "POSTGRESQL_USERNAME"), "postgres")
+	l.Password = cmp.Or(l.Password, r.setting(s, "POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "POSTGRES_PASS"))
+	if l.Password == "" && used.User == l.User {
+		l.Password = used.Password
+	}
+	l.Name = cmp.Or(r.setting(s, "POSTGRES_DB", "POSTGRESQL_DATABASE", "POSTGRES_DBNAME"), used.Name, l.User)
+	if script, _ := m.bootstrapScript(); script.source != "" {
+		l.Name = "postgres" // the script creates the databases
 	}
 	return l
+}
+
+// createsDatabase reports whether a job creates a database, and would fail if it existed.
+func (r *reader) createsDatabase(name string) bool {
+	create := regexp.MustCompile(`(?i)(create\s+database\s+\W*|createdb\s.*)\b` + regexp.QuoteMeta(name) + `\b`)
+	return slices.ContainsFunc(r.names(), func(service string) bool {
+		return r.member(service) == nil && create.MatchString(r.startupOf(r.project.Services[service]).text)
+	})
 }
 
 // setting returns the first of the variables that has a value. With the suffix _FILE, a variable names a secret.
@@ -154,26 +186,47 @@ func mountedAt(s types.ServiceConfig, file string) string {
 	return ""
 }
 
-// connectionURL matches the host and the database of a connection URL.
-var connectionURL = regexp.MustCompile(`//(?:[^/@\s]*@)?([A-Za-z0-9_.-]+)(?::\d+)?(?:,[^/\s]*)?/([A-Za-z0-9_-]+)`)
+// connectionURL matches the user, the password, the first host and the database of a connection URL.
+var connectionURL = regexp.MustCompile(
+	`postgres[^:/]*://(?:([^/@:\s]*)(?::([^/@\s]*))?@)?([A-Za-z0-9_.-]+)(?::\d+)?(?:,[^/\s]*)?/([A-Za-z0-9_-]+)`)
 
-// usedDatabase returns the database that the apps name in their connection URLs, for a server made by hand. The
-// official image names its database after the user.
-func (r *reader) usedDatabase(server types.ServiceConfig) string {
-	if !memberOf(server, server) {
-		return ""
+// loginVariable matches the variables with which apps name their PostgreSQL, and what each is.
+var loginVariable = regexp.MustCompile(
+	`^(?:\w+_)?(?:DB|DATABASE|PG|POSTGRES(?:QL)?)_?(?:(USER(?:NAME)?)|(PASS(?:WORD)?)|(NAME|DB|DATABASE))$`)
+
+// usedLogin returns the login with which the first app connects to a cluster made by hand. Such a cluster often gets
+// its database in ways that its files do not show.
+func (r *reader) usedLogin() project.Login {
+	isHost := func(host string) bool {
+		return slices.ContainsFunc(r.servers(postgres), func(s types.ServiceConfig) bool { return isCalled(s, host) })
 	}
-	hosts := slices.Concat(rawHosts(server), addresses(server))
+	var found []project.Login
 	for _, name := range r.names() {
-		env := r.project.Services[name].Environment.ToMapping()
+		if r.member(name) != nil {
+			continue
+		}
+		env := r.environment(r.project.Services[name])
+		var l project.Login
+		connects := false
 		for _, key := range sortedKeys(env) {
-			match := connectionURL.FindStringSubmatch(env[key])
-			if match != nil && strings.Contains(env[key], "postgres") && slices.Contains(hosts, match[1]) {
-				return match[2]
+			if match := connectionURL.FindStringSubmatch(env[key]); match != nil && isHost(match[3]) {
+				password, _ := url.PathUnescape(match[2])
+				found = append(found, project.Login{User: match[1], Password: password, Name: match[4]})
+			}
+			connects = connects || namesHost(key) && isHost(env[key])
+			match := append(loginVariable.FindStringSubmatch(key), "", "", "", "")
+			for i, field := range []*string{&l.User, &l.Password, &l.Name} {
+				if match[i+1] != "" {
+					*field = cmp.Or(*field, env[key])
+				}
 			}
 		}
+		if connects && validRole.MatchString(l.Name) {
+			found = append(found, l)
+		}
 	}
-	return ""
+	own := slices.IndexFunc(found, func(l project.Login) bool { return l.Name != "postgres" }) // not an exporter's
+	return append(found, project.Login{})[max(own, 0)]
 }
 
 var (

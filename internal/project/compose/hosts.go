@@ -105,10 +105,10 @@ func (r *reader) connect(s *project.Stack) {
 	}
 	for i := range s.Apps {
 		app := &s.Apps[i]
-		ownDatabase := role(r.project.Services[r.serviceOf(app.Name)]) != "" // it only shares an env_file
+		ownDatabase := r.isServer(r.serviceOf(app.Name)) // it only shares an env_file
 		for _, role := range []string{postgres, redis} {
 			if !ownDatabase && databases[role] != nil && !slices.Contains(app.DependsOn, role) &&
-				uses(app, databases[role].Aliases) {
+				uses(app, s.HostsOf(role)) {
 				app.DependsOn = append(app.DependsOn, role)
 			}
 		}
@@ -119,6 +119,12 @@ func (r *reader) connect(s *project.Stack) {
 		app.DependsOn = slices.DeleteFunc(app.DependsOn, func(name string) bool { return !known(name) })
 		app.Container.Started = slices.DeleteFunc(app.Container.Started, func(name string) bool { return !known(name) })
 	}
+}
+
+// isServer reports whether a service is a database itself.
+func (r *reader) isServer(service string) bool {
+	m := r.member(service)
+	return m != nil && m.part != proxy
 }
 
 // rename replaces a fixed address, which no service has in the environment, by a host name. It changes the variables

@@ -69,6 +69,8 @@ func isProvided(s types.ServiceConfig) bool {
 // joined returns only the databases, for apps that stay in Docker Compose.
 func (r *reader) joined() project.Stack {
 	s := project.Stack{Postgres: r.postgres(), Redis: r.redis(), Networks: r.networks(), Staying: map[string][]int{}}
+	r.addRoutes(&s)
+	r.noteJoinedRoutes(s)
 	for _, d := range []*project.Database{s.Postgres, s.Redis} {
 		if d != nil {
 			d.Aliases = limitAliases(d.Aliases, nil)
@@ -87,6 +89,25 @@ func (r *reader) joined() project.Stack {
 		s.Files = append(s.Files, f.name)
 	}
 	return s
+}
+
+// noteJoinedRoutes names the routes that services in Docker Compose cannot use as before. There, all names of the
+// databases have one address, and the names of the members have none.
+func (r *reader) noteJoinedRoutes(s project.Stack) {
+	for _, route := range s.Routes {
+		at := r.lines.service(route.Service)
+		for _, p := range route.Ports {
+			switch {
+			case len(route.Aliases) == 0:
+			case p.To == project.ToSentinels:
+				r.note(at, "Services in Docker Compose cannot use the Sentinel %s. Let them connect to %s, "+
+					"or run all services here: pawskind up --databases-only=false", route.Aliases[0], s.Redis.Service)
+			case p.To != targets[p.To.Database()][leader]:
+				r.note(at, "For services in Docker Compose, %s:%d leads to the leader, not to the replicas",
+					route.Aliases[0], p.Port)
+			}
+		}
+	}
 }
 
 // published returns the ports of this machine that a service has.

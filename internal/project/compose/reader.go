@@ -22,12 +22,22 @@ type reader struct {
 	apps map[string]string
 	// roles are the services that a database of the environment replaces: postgres, redis or etcd.
 	roles map[string]string
-	notes []project.Note
+	// members are the services that are a part of any database, in the order of the files.
+	members []*member
+	// clusters are those that the environment replaces. replaced has their servers and Sentinels by kind, the first
+	// leader first, and proxies are the replaced services before them.
+	clusters []cluster
+	replaced map[string][]*member
+	proxies  []*member
+	notes    []project.Note
 }
 
 // newReader returns a reader. databases decide how its databases run.
 func newReader(root string, loaded *types.Project, l lines, databases Databases) *reader {
-	r := &reader{root: root, real: root, project: loaded, lines: l, apps: map[string]string{}, roles: map[string]string{}}
+	r := &reader{
+		root: root, real: root, project: loaded, lines: l,
+		apps: map[string]string{}, roles: map[string]string{}, replaced: map[string][]*member{},
+	}
 	if real, err := filepath.EvalSymlinks(root); err == nil {
 		r.real = real
 	}
@@ -71,7 +81,9 @@ func (r *reader) stack() project.Stack {
 			}
 		}
 	}
-	s.Postgres, s.Redis, s.Etcd = r.postgres(), r.redis(), r.database(r.servers(etcd), 2379)
+	s.Postgres, s.Redis, s.Etcd = r.postgres(), r.redis(), r.etcd()
+	r.addRoutes(&s)
+	r.noteRoutes(s)
 	r.connect(&s)
 	r.noteUnreachable()
 	s.Notes = sorted(r.notes, r.rank)
@@ -120,7 +132,15 @@ func (r *reader) names() []string {
 	return names
 }
 
-// servers returns the services that are this database, in the order of the files.
+// member returns what a service is in a database, or nil for an app.
+func (r *reader) member(service string) *member {
+	if i := slices.IndexFunc(r.members, func(m *member) bool { return m.Name == service }); i >= 0 {
+		return r.members[i]
+	}
+	return nil
+}
+
+// servers returns the services that this database replaces, in the order of the files.
 func (r *reader) servers(role string) []types.ServiceConfig {
 	var list []types.ServiceConfig
 	for _, name := range r.names() {

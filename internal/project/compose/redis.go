@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,24 +18,31 @@ import (
 )
 
 func (r *reader) redis() *project.Database {
-	servers := r.servers(redis)
-	d := r.database(servers, 6379)
+	d := r.database(redis)
 	if d == nil {
 		return nil
 	}
+	servers := r.replaced[redis]
 	d.Parameters = map[string]string{}
-	for _, s := range servers {
-		words := redisWords(s)
-		if slices.Contains(words, "--sentinel") || strings.Contains(strings.Join(words, " "), "sentinel") {
+	for _, m := range servers {
+		if m.part == sentinel {
 			continue
 		}
+		s, words := m.ServiceConfig, redisWords(m.ServiceConfig)
 		for _, word := range words {
-			if _, err := os.Stat(settingsFile(s, word)); strings.HasSuffix(word, ".conf") && err != nil {
+			written := strings.Contains(m.text, "> "+word) // by the command itself
+			if _, err := os.Stat(settingsFile(s, word)); strings.HasSuffix(word, ".conf") && err != nil && !written {
 				r.note(r.lines.find(s.Name, "command", word),
 					"%s of %s cannot be read, so its settings are not applied", word, s.Name)
 			}
 		}
-		for name, value := range redisSettings(s, words) {
+		settings := redisSettings(s, words)
+		for name, pattern := range scriptedSettings {
+			if value := lastMatch(pattern, m.text); value != "" && (settings[name] == "" || isPlaceholder(settings[name])) {
+				settings[name] = value
+			}
+		}
+		for name, value := range settings {
 			if _, known := d.Parameters[name]; !known {
 				d.Parameters[name] = value
 			}
@@ -44,12 +52,13 @@ func (r *reader) redis() *project.Database {
 			d.Parameters[requirePass] = password
 		}
 	}
-	d.Password = d.Parameters[requirePass]
+	d.Password, d.Sentinel = d.Parameters[requirePass], r.sentinel()
+	d.Parameters[evictionPolicy] = cmp.Or(d.Parameters[evictionPolicy], "noeviction") // the default of Redis
 	services := slices.Collect(maps.Values(r.project.Services))
 	if d.Parameters[keyspaceEvents] == "" && slices.ContainsFunc(services, usesSpringSession) {
 		d.Parameters[keyspaceEvents] = "Egx" // it sets that by itself, which apps may not, unless it is set
 	}
-	r.noteRedisSettings(servers[0], d.Parameters)
+	r.noteRedisSettings(servers[0].ServiceConfig, d.Parameters)
 	major, _, _ := strings.Cut(d.Version, ".")
 	if major >= "8" && len(major) == 1 && imageName(servers[0].Image) == "redis" {
 		r.note(r.lines.find(servers[0].Name, "image", ""),
@@ -59,8 +68,62 @@ func (r *reader) redis() *project.Database {
 	return d
 }
 
+const evictionPolicy = "maxmemory-policy"
+
+// scriptedSettings match settings in scripts, which write them into a file or pass them to the server.
+var scriptedSettings = map[string]*regexp.Regexp{
+	requirePass:    regexp.MustCompile(`\brequirepass[ \t]+["'\\]*([^\s"'\\]+)`),
+	evictionPolicy: regexp.MustCompile(`\bmaxmemory-policy[ \t]+["']?([a-z-]+)`),
+}
+
+// masterVariable matches the variables with which apps name the master at their Sentinels.
+var masterVariable = regexp.MustCompile(`MASTER_?(NAME|SET)$|SENTINEL_(MASTER|SERVICE|SERVICE_NAME)$`)
+
+// sentinel returns how clients use the replaced Sentinels, or nil if there are none.
+func (r *reader) sentinel() *project.Sentinel {
+	members := cluster(r.replaced[redis])
+	i := slices.IndexFunc(members, func(m *member) bool { return m.part == sentinel })
+	if i < 0 {
+		i = slices.IndexFunc(members, func(m *member) bool { return m.watches })
+	}
+	if i < 0 {
+		return nil
+	}
+	m, s := members[i], &project.Sentinel{}
+	if m.part == sentinel {
+		s.Password = lastMatch(scriptedSettings[requirePass], m.text)
+	}
+	if strings.Contains(m.base, "bitnami") {
+		s.Password = r.setting(m.ServiceConfig, "REDIS_SENTINEL_PASSWORD")
+	}
+	names := members.masterNames()
+	if len(names) == 0 && !strings.Contains(m.base, "bitnami") {
+		names = r.usedMasterNames()
+		r.note(r.lines.service(m.Name), "The name of the master cannot be read from %s, so it is %s. "+
+			"To choose another: spec: {redis: {masterName: NAME}} in pawskind.yaml", m.Name, append(names, usualMaster)[0])
+	}
+	s.MasterName = append(names, usualMaster)[0]
+	return s
+}
+
+// usualMaster is the name of the master in the examples and images of Sentinel.
+const usualMaster = "mymaster"
+
+// usedMasterNames returns the names of masters in the variables of the services.
+func (r *reader) usedMasterNames() (names []string) {
+	for _, service := range r.names() {
+		env := r.environment(r.project.Services[service])
+		for _, key := range sortedKeys(env) {
+			if masterVariable.MatchString(key) && masterName.MatchString(env[key]) {
+				names = append(names, env[key])
+			}
+		}
+	}
+	return names
+}
+
 // appliedRedisSettings are those that the environment's Redis takes over.
-var appliedRedisSettings = []string{"databases", keyspaceEvents, "maxmemory-policy"}
+var appliedRedisSettings = []string{"databases", keyspaceEvents, evictionPolicy}
 
 // settingsOfFiles are those that are read from a settings file.
 var settingsOfFiles = append(
@@ -71,7 +134,8 @@ var ownRedisSettings = []string{
 	requirePass, "appendonly", "appendfsync", "save", "dir", "dbfilename", "bind", "port", "protected-mode", "loglevel",
 	"logfile", "daemonize", "maxmemory", "masterauth", "replicaof", "slaveof", "timeout", "tcp-keepalive", "supervised",
 	"pidfile", "include", "replica-announce-ip", "replica-announce-port", "repl-diskless-sync",
-	"stop-writes-on-bgsave-error",
+	"stop-writes-on-bgsave-error", "appendfilename", "replica-read-only", "slave-read-only", "replica-priority",
+	"repl-diskless-load", "min-replicas-to-write", "min-replicas-max-lag",
 }
 
 // noteRedisSettings keeps the settings that are applied, and notes the others.

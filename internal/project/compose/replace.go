@@ -2,12 +2,8 @@ package compose
 
 import (
 	"cmp"
-	"os"
-	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/compose-spec/compose-go/v2/types"
 )
 
 // Databases decide how the databases of a Compose file run.
@@ -37,14 +33,29 @@ func (d Databases) stored(service string) Place {
 	return d.Stored(service)
 }
 
-// rank puts the services first that must be a part of the environment's cluster.
-func (d Databases) rank(service string) int {
+// choice returns what pawskind.yaml says of a cluster, or "". A replica or a Sentinel with its own image does not decide
+// for the others.
+func (d Databases) choice(c cluster) (choice string) {
+	for _, m := range c {
+		if own := d.Choices[m.Name]; own == highlyAvailable {
+			return own
+		} else if m.part == leader {
+			choice = cmp.Or(choice, own)
+		}
+	}
+	return choice
+}
+
+// rank puts the clusters first that must be a part of the environment's cluster, and then those made by hand.
+func (d Databases) rank(c cluster) int {
 	switch {
-	case d.Choices[service] == highlyAvailable:
+	case d.choice(c) == highlyAvailable:
 		return 0
-	case d.stored(service) == InCluster:
+	case d.stored(c[0].Name) == InCluster:
 		return 1
-	case d.stored(service) == Nowhere:
+	case d.stored(c[0].Name) == InOwnVolume:
+		return 4
+	case c.handMade():
 		return 2
 	}
 	return 3
@@ -59,188 +70,145 @@ const (
 )
 
 // assignRoles decides which services the environment's highly available databases replace: the first PostgreSQL and the
-// first Redis that they can stand in for, with the other members of a cluster made by hand. All others keep their
+// first Redis that they can stand in for, each with all its members, its store and its proxies. All others keep their
 // image. Each stays where its data is.
 func (r *reader) assignRoles(databases Databases) {
-	first, choices := map[string]string{}, databases.Choices
-	names := slices.Clone(r.names())
-	slices.SortStableFunc(names, func(a, b string) int { return databases.rank(a) - databases.rank(b) })
-	for _, name := range names {
+	for _, name := range r.names() {
 		s := r.project.Services[name]
-		kind := role(s)
-		if kind == "" && roleOfSettings(s) == postgres {
+		if m := r.classify(s); m != nil {
+			r.members = append(r.members, m)
+		} else if role(s) == "" && roleOfSettings(s) == postgres {
 			r.note(r.lines.find(s.Name, "command", ""),
 				"%s runs from its own image, not highly available: it has a command of its own", name)
 		}
-		if kind == "" || choices[name] == ownImage {
+	}
+	clusters := findClusters(r.members)
+	slices.SortStableFunc(clusters, func(a, b cluster) int { return databases.rank(a) - databases.rank(b) })
+	for _, c := range clusters {
+		if !r.replaces(c, databases) {
 			continue
 		}
-		reason := r.ownReason(kind, s)
-		switch {
-		case choices[name] == highlyAvailable, isProvided(s), kind == etcd && r.isPatroniStore():
-		case kind == etcd:
-			continue // its clients use neither TLS nor a login, which the environment's etcd requires
-		case databases.stored(name) == InCluster:
-			if reason != "" {
-				r.note(r.lines.service(name), "%s stays highly available, because its data is there, but %s. "+
-					"To run its own image, without that data: databases: {%s: image}", name, reason, name)
+		r.clusters = append(r.clusters, c)
+		for _, m := range c {
+			if databases.Choices[m.Name] != ownImage {
+				r.roles[m.Name], r.replaced[m.kind] = m.kind, append(r.replaced[m.kind], m)
 			}
-		case reason != "":
-			r.note(r.lines.service(name), "%s runs from its own image, not highly available: %s", name, reason)
-			continue
-		case first[kind] != "" && !memberOf(r.project.Services[first[kind]], s):
-			r.note(r.lines.service(name), "%s runs from its own image: %s is the highly available one", name, first[kind])
-			continue
-		case databases.stored(name) == InOwnVolume:
-			r.note(r.lines.service(name), "%s runs from its own image, because its data is there. To make it highly available, "+
-				"without that data: databases: {%s: ha}", name, name)
-			continue
 		}
-		if first[kind] == "" {
-			first[kind] = name
+	}
+	for _, m := range r.members {
+		switch choice := databases.Choices[m.Name]; {
+		case choice == ownImage:
+		case m.part == store && (choice == highlyAvailable || r.servesOnlyPatroni(m.kind)):
+			r.roles[m.Name] = etcd
+		case m.part == proxy && r.replacesProxy(m):
+			r.roles[m.Name], r.proxies = r.portsOf(m)[0].To.Database(), append(r.proxies, m)
 		}
-		r.roles[name] = kind
 	}
 }
 
-// isPatroniStore reports whether the project's etcd belongs to a PostgreSQL cluster that is made by hand.
-func (r *reader) isPatroniStore() bool {
-	for _, s := range r.project.Services {
-		for name := range s.Environment {
-			if strings.HasPrefix(name, "PATRONI_") {
-				return true
-			}
+// replaces reports whether the environment's database takes the place of a cluster, and notes why it does not.
+func (r *reader) replaces(c cluster, databases Databases) bool {
+	name, first := c[0].Name, r.replaced[c[0].kind]
+	at, reason := r.lines.service(name), r.clusterReason(c)
+	subject := name + " runs from its own image"
+	if len(c) > 1 {
+		subject = name + " and the other members of its cluster run from their own images"
+	}
+	switch choice := databases.choice(c); {
+	case choice != "":
+		return choice == highlyAvailable
+	case isProvided(c[0].ServiceConfig):
+		return true
+	case databases.stored(name) == InCluster:
+		if reason != "" {
+			r.note(at, "%s stays highly available, because its data is there, but %s. "+
+				"To run its own image, without that data: databases: {%s: image}", name, reason, name)
 		}
-		if strings.Contains(imageName(s.Image), "patroni") || strings.Contains(imageName(s.Image), "spilo") {
-			return true
-		}
+		return true
+	case reason != "":
+		r.note(at, "%s, not highly available: %s", subject, reason)
+	case len(first) > 0:
+		r.note(at, "%s: %s is the highly available one", subject, first[0].Name)
+	case databases.stored(name) == InOwnVolume:
+		r.note(at, "%s, because its data is there. To make it highly available, without that data: databases: {%s: ha}",
+			subject, name)
+	default:
+		return true
 	}
 	return false
 }
 
-// clusterVariable matches variables of the members of a cluster that is made by hand.
-var clusterVariable = regexp.MustCompile(
-	`^(PATRONI_|REPMGR_|POSTGRESQL_(REPLICATION|MASTER|CLUSTER)_|POSTGRES_MASTER_|REDIS_(REPLICATION|MASTER)_)`)
+// servesOnlyPatroni reports whether the stores of a kind belong to a Patroni that is replaced, and to nothing else.
+// Other clients use neither TLS nor a login, which the environment's etcd requires.
+func (r *reader) servesOnlyPatroni(kind string) bool {
+	used, apps := false, r.settingsOfApps()
+	for _, m := range r.members {
+		switch {
+		case m.part == store && m.kind == kind && mentions(apps, m.ServiceConfig):
+			return false
+		case m.patroni == nil:
+		case r.roles[m.Name] == "":
+			return false
+		default:
+			used = used || kind == etcd || strings.Contains(strings.ToLower(m.all()+m.dockerfile), kind)
+		}
+	}
+	return used
+}
 
-// clusterCommand matches commands of replicas and Sentinels.
-var clusterCommand = regexp.MustCompile(`replicaof|slaveof|sentinel|pg_basebackup|primary_conninfo|standby`)
-
-// memberOf reports whether a server is a further member of the first one's cluster.
-func memberOf(first, s types.ServiceConfig) bool {
-	command := strings.Join(slices.Concat(s.Entrypoint, s.Command), " ")
-	if clusterCommand.MatchString(command) || strings.Contains(imageName(s.Image), "sentinel") {
+// replacesProxy reports whether a proxy leads only to replaced members, and to a cluster made by hand. A proxy before a
+// single server is an app like any other.
+func (r *reader) replacesProxy(m *member) bool {
+	var servers []*member
+	others := false
+	for _, l := range m.listeners(r.members) {
+		more, _, complete := r.behind(l, 0) // beside members, an unknown server is one that does not run
+		servers, others = append(servers, more...), others || !complete && len(more) == 0
+	}
+	if !slices.ContainsFunc(r.clusters, func(c cluster) bool { return c.handMade() && c.hasAny(servers) }) {
+		return false
+	}
+	switch {
+	case others || slices.ContainsFunc(servers, func(s *member) bool { return r.roles[s.Name] == "" }):
+		r.note(r.lines.service(m.Name), "%s runs from its own image: it also leads to other services", m.Name)
+	case m.renamesDatabases():
+		r.note(r.lines.service(m.Name), "%s runs from its own image: it gives databases other names", m.Name)
+	default:
 		return true
 	}
-	isMember := func(s types.ServiceConfig) bool {
-		return slices.ContainsFunc(sortedKeys(s.Environment), clusterVariable.MatchString) ||
-			slices.Contains([]string{"patroni", "spilo", "postgresql-repmgr"}, imageName(s.Image))
-	}
-	return isMember(first) && isMember(s)
+	return false
 }
 
-// extensions are images with more than the environment's databases.
-var extensions = map[string]string{
-	"timescaledb": "it needs TimescaleDB", "timescaledb-ha": "it needs TimescaleDB",
-	"redis-stack": "it needs Redis Stack", "redis-stack-server": "it needs Redis Stack",
-	"redismod": "it needs Redis Stack",
-}
-
-// ownReason returns why the environment's database cannot stand in for a service, or "".
-func (r *reader) ownReason(kind string, s types.ServiceConfig) string {
-	if reason := extensions[imageName(s.Image)]; reason != "" && s.Build == nil {
-		return reason
+// clusterReason returns why the environment's database cannot stand in for a cluster, or "".
+func (r *reader) clusterReason(c cluster) string {
+	if names := c.masterNames(); len(names) > 1 {
+		return "its Sentinels watch several masters: " + strings.Join(names, ", ")
 	}
-	if s.Build == nil && !knownImage(s.Image) && !memberOf(s, s) {
-		return s.Image + " can have more than the official image"
-	}
-	if s.Build != nil {
-		if installs.MatchString(dockerfileText(s.Build)) && !memberOf(s, s) {
-			return "its Dockerfile installs more"
-		}
-		stage, _ := buildStage(s.Build)
-		if reason := extensions[imageName(stage.Base)]; reason != "" {
+	for _, m := range c {
+		if reason := r.ownReason(m, c.handMade()); reason != "" && m.part != sentinel {
 			return reason
 		}
 	}
-	command := strings.Join(slices.Concat(s.Entrypoint, s.Command), " ")
-	switch {
-	case kind == redis && strings.Contains(command, "loadmodule"):
-		return "it loads a module"
-	case kind == postgres:
-		if match := preload.FindStringSubmatch(command); match != nil && !providedLibraries(match[1]) {
-			return "it loads " + match[1]
-		}
-		if folder := r.readByScripts(s); folder != "" {
-			return "its init scripts read " + folder
-		}
-	}
-	if port := listensOn(kind, s); port != "" && !memberOf(s, s) {
-		return "it listens on port " + port
-	}
-	return ""
-}
-
-// listensOn returns the port of a database if it is not the usual one.
-func listensOn(kind string, s types.ServiceConfig) string {
-	port, usual := "", ""
-	switch kind {
-	case postgres:
-		parameters, _ := postgresOptions(s)
-		port, usual = cmp.Or(parameters[portParameter], s.Environment.ToMapping()["PGPORT"]), "5432"
-	case redis:
-		port, usual = redisSettings(s, redisWords(s))["port"], "6379"
-	}
-	if port == usual {
-		return ""
-	}
-	return port
-}
-
-// readByScripts returns a mounted folder that a server's init scripts read. The environment's PostgreSQL has only the
-// scripts.
-func (r *reader) readByScripts(s types.ServiceConfig) string {
-	scripts, _ := r.initScripts(s)
-	for _, v := range s.Volumes {
-		if v.Type != types.VolumeTypeBind || inInitFolder(v.Target) || strings.HasPrefix(v.Target, "/var/lib/postgresql") {
-			continue
-		}
-		for _, file := range scripts {
-			if content, err := os.ReadFile(file); err == nil && strings.Contains(string(content), v.Target) {
-				return v.Target
-			}
+	for _, m := range r.members {
+		switch {
+		case m.part != proxy || c[0].patroni == nil:
+		case m.kind == "haproxy" && len(m.listeners(r.members)) == 0 && c.awaitedBy(m):
+			return "the configuration of its proxy " + m.Name + " cannot be read"
+		case r.needsPatroni(m, c):
+			return m.Name + " needs its REST API, and also leads to other services"
 		}
 	}
 	return ""
 }
 
-// owners are those whose images of databases the environment can stand in for. The official ones have none.
-var owners = []string{
-	"", "library", "bitnami", "bitnamilegacy", "postgis", "pgvector", "ankane", "valkey", "redis", "timescale", "docker",
-}
-
-// knownImage reports whether an image is the official one or a well-known equivalent, also from the mirror of a
-// registry.
-func knownImage(image string) bool {
-	parts := strings.Split(image, "/")
-	if len(parts) > 1 && strings.ContainsAny(parts[0], ".:") {
-		parts = parts[1:]
+// needsPatroni reports whether a proxy has to run, and checks the members of a cluster at Patroni's REST API.
+func (r *reader) needsPatroni(m *member, c cluster) bool {
+	checks, others := false, false
+	for _, l := range m.listeners(r.members) {
+		servers, _, complete := r.behind(l, 0)
+		checks = checks || apiCheck.MatchString(l.check) && c.hasAny(servers)
+		others = others || !complete && len(servers) == 0 ||
+			slices.ContainsFunc(servers, func(s *member) bool { return s.kind == postgres && !slices.Contains(c, s) })
 	}
-	return len(parts) == 1 || slices.Contains(owners, parts[len(parts)-2])
-}
-
-// installs matches the instructions with which a Dockerfile adds software to a database.
-var installs = regexp.MustCompile(
-	`(?im)^\s*(RUN\b.*|.*&&.*|\s.*)\b(apt-get|apt|apk|yum|dnf|microdnf)\s+(-\S+\s+)*(install|add)\b|\bmake\s+install\b|` +
-		`^\s*COPY\s.*\.(so|control)\b`)
-
-var preload = regexp.MustCompile(`shared_preload_libraries\s*=\s*['"]?([a-z0-9_, ]+)`)
-
-// providedLibraries reports whether the environment's PostgreSQL can load these libraries.
-func providedLibraries(list string) bool {
-	for name := range strings.SplitSeq(list, ",") {
-		if !slices.Contains([]string{"", "pg_stat_statements", "auto_explain"}, strings.TrimSpace(name)) {
-			return false
-		}
-	}
-	return true
+	return checks && others
 }

@@ -85,13 +85,11 @@ func commandRole(command string) (role string, known bool) {
 
 // roleOfSettings recognizes a database in an image of the project by its variables and folders.
 func roleOfSettings(s types.ServiceConfig) string {
-	for name := range s.Environment {
-		switch name {
-		case "PATRONI_NAME", "PATRONI_SCOPE":
-			return postgres
-		case "ETCD_INITIAL_CLUSTER":
-			return etcd
-		}
+	switch {
+	case s.Environment["PATRONI_NAME"] != nil:
+		return postgres
+	case s.Environment["ETCD_INITIAL_CLUSTER"] != nil:
+		return etcd
 	}
 	isServer := s.Build != nil || s.Environment["POSTGRES_PASSWORD"] != nil // others only set up the folder or read it
 	for _, v := range s.Volumes {

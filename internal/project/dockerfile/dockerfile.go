@@ -31,6 +31,8 @@ type Stage struct {
 	Command string
 	// CommandLine is the line of the last of them.
 	CommandLine int
+	// Entrypoint is the text of ENTRYPOINT alone.
+	Entrypoint string
 	// Copies are the files and folders of the build context that COPY and ADD read.
 	Copies []Copy
 }
@@ -90,6 +92,9 @@ func (f File) inherit(index int) Stage {
 		s.Base = base.Base
 		if s.Command == "" {
 			s.Command, s.CommandLine = base.Command, base.CommandLine
+		}
+		if s.Entrypoint == "" {
+			s.Entrypoint = base.Entrypoint
 		}
 		if len(s.Ports) == 0 {
 			s.Ports = base.Ports
@@ -161,6 +166,9 @@ func (s *Stage) add(in instruction, args map[string]string) {
 	switch in.name {
 	case "CMD", "ENTRYPOINT":
 		s.Command, s.CommandLine = strings.TrimSpace(s.Command+" "+in.text), in.line
+		if in.name == "ENTRYPOINT" {
+			s.Entrypoint = in.text
+		}
 	case "EXPOSE":
 		for _, word := range strings.Fields(in.text) {
 			number, protocol, _ := strings.Cut(expand(expand(word, s.Env), args), "/")

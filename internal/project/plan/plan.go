@@ -2,6 +2,7 @@
 package plan
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -75,7 +76,7 @@ func noApplication(folder string, notes []project.Note) error {
 // useCompose takes the apps from the Compose file. From the sources it takes only what that file leaves to the
 // developer's machine.
 func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found) error {
-	file, stack, aside, err := readFirst(ctx, folder, found.Compose)
+	file, stack, aside, err := readFirst(ctx, folder, found)
 	if err != nil {
 		return err
 	}
@@ -112,16 +113,17 @@ func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found
 	return nil
 }
 
-// readFirst reads the first of the Compose files. If its Dockerfiles do not exist, it is set aside, and the notes say
-// why. Another file is then no better: it is for production or tests.
-func readFirst(ctx context.Context, folder string, files []string) (
+// readFirst reads the first of the Compose files. If its Dockerfiles do not exist and have not just moved, it is set
+// aside, and the notes say why. Another file is then no better: it is for production or tests.
+func readFirst(ctx context.Context, folder string, found detect.Found) (
 	file string, stack project.Stack, aside []project.Note, err error,
 ) {
+	files := found.Compose
 	stack, err = compose.Read(ctx, folder, files[0], compose.Databases{})
 	if err != nil {
 		return "", stack, nil, err
 	}
-	if missing := missingDockerfiles(folder, stack); len(missing) > 0 {
+	if missing := missingDockerfiles(folder, stack); len(missing) > 0 && len(found.Compare(files[0], stack).Fixes) == 0 {
 		return "", stack, []project.Note{{
 			File: files[0],
 			Text: "It is not used, because it builds with files that do not exist: " + strings.Join(missing, ", "),
@@ -170,6 +172,23 @@ func hostPorts(stack project.Stack) project.Ports {
 		return usual
 	}
 	return project.Ports{Postgres: port(stack.Postgres, 5432), Redis: port(stack.Redis, 6379)}
+}
+
+// NamesOf returns the first host names of a database.
+func NamesOf(d *project.Database) string { return cmp.Or(FirstOf(d.Aliases), d.Service) }
+
+// RouteRows returns a row of a table for each port of a route: its name, its kind, its target and its ports.
+func RouteRows(stack project.Stack) (rows [][]string) {
+	for _, route := range stack.Routes {
+		for _, p := range route.Ports {
+			port := fmt.Sprintf("port %d", p.Port)
+			if p.HostPort != 0 {
+				port += fmt.Sprintf(" on localhost:%d", p.HostPort)
+			}
+			rows = append(rows, []string{route.Service, "route", string(p.To), port})
+		}
+	}
+	return rows
 }
 
 // FirstOf joins the first names and counts the others.

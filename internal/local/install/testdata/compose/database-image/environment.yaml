@@ -69,5 +69,5 @@ redis:
   quorum: 1
   replicas: 1
   sentinels: 1
-# db runs from its own image, not highly available: its Dockerfile installs more
+# db runs from its own image, not highly available: its Dockerfile installs an extension
 # maps runs from its own image, not highly available: kartoza/postgis:18 can have more than the official image

@@ -33,4 +33,5 @@ redis:
     nodePort: 30379
   parameters:
     databases: 32
+    maxmemoryPolicy: noeviction
     notifyKeyspaceEvents: Ex
