@@ -14,7 +14,8 @@ import (
 
 // Comparison is what a repository has besides the services of its Compose file.
 type Comparison struct {
-	// Fixes are services whose Dockerfile needs the result of a build that did not run. A recipe builds them instead.
+	// Fixes are services that cannot be built as the Compose file says: their Dockerfile has moved, or needs the result
+	// of a build that did not run.
 	Fixes []Service
 	// Missing are the repository's applications, if the Compose file has none of them but their databases and tools.
 	Missing []Service
@@ -27,6 +28,8 @@ func (f Found) Compare(file string, stack project.Stack) Comparison {
 	var c Comparison
 	for _, app := range stack.Apps {
 		if fix, needed := f.fixBuild(app); needed {
+			c.Fixes = append(c.Fixes, fix)
+		} else if fix, found := f.fixMoved(app, stack.Apps); found {
 			c.Fixes = append(c.Fixes, fix)
 		}
 	}
@@ -174,6 +177,11 @@ func serviceAt(published string, stack project.Stack) (host string, port int) {
 	for usual, d := range map[int]*project.Database{5432: stack.Postgres, 6379: stack.Redis} {
 		if d != nil && d.Port == number && len(d.Aliases) > 0 {
 			return d.Aliases[0], usual
+		}
+	}
+	for _, p := range stack.PublishedRoutes() {
+		if p.HostPort == number {
+			return strings.ToLower(p.Service), p.Port
 		}
 	}
 	return "", 0

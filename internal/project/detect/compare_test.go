@@ -81,3 +81,25 @@ func TestLeadToServices(t *testing.T) {
 		"DB": "postgres://u:p@db:5432/shop",
 	}, env)
 }
+
+func TestCompare_FindsDockerfilesThatHaveMoved(t *testing.T) {
+	found, root := find(t, map[string]string{
+		"pom.xml": springPOM, "src/main/java/Main.java": springMainClass,
+		"package.json":          `{"dependencies": {"next": "15"}, "scripts": {"build": "next build", "start": "next start"}}`,
+		"docker/Dockerfile":     "FROM maven:3\nCOPY pom.xml .\nCOPY src src\nRUN mvn package\nCMD java -jar target/a.jar\n",
+		"docker/web.Dockerfile": "FROM node:22\nCOPY package.json .\nRUN npm install\nCMD npm start\n",
+	})
+	app := func(name, variable string) project.App {
+		return project.App{
+			Name: name, Kind: project.KindDockerfile, Path: root, Dockerfile: "Dockerfile." + name,
+			Env: map[string]string{variable: "x"},
+		}
+	}
+	fixes := found.Compare("compose.yaml", project.Stack{Apps: []project.App{
+		app("server", "SPRING_PROFILES_ACTIVE"), app("site", "NEXT_PUBLIC_URL"), app("unclear", "OTHER"),
+	}}).Fixes
+	require.Len(t, fixes, 2)
+	require.Equal(t, []string{"docker/Dockerfile", "docker/web.Dockerfile"},
+		[]string{fixes[0].Dockerfile, fixes[1].Dockerfile})
+	require.Equal(t, map[string]string{"dockerfile": "Dockerfile.server does not exist"}, fixes[0].Origins)
+}
