@@ -146,9 +146,20 @@ func TestInit_StopsAtAComposeFileThatCannotBeRead(t *testing.T) {
 	require.NoFileExists(t, filepath.Join(folder, project.File))
 }
 
+func TestInit_BuildsAServiceWithoutItsDockerfileFromItsSources(t *testing.T) {
+	folder := shopFolder(t)
+	require.NoError(t, os.Remove(filepath.Join(folder, "backend/Dockerfile")))
+	var notes bytes.Buffer
+	ui := &UI{Out: &bytes.Buffer{}, Err: &notes, Format: Text}
+	require.NoError(t, ui.Init(t.Context(), folder, InitOptions{}))
+	require.Contains(t, notes.String(), "Found in compose.yaml")
+	require.Contains(t, notes.String(), "kind: node  # backend/Dockerfile does not exist")
+}
+
 func TestInit_SaysWhyItSetsAComposeFileAside(t *testing.T) {
 	folder := shopFolder(t)
 	require.NoError(t, os.Remove(filepath.Join(folder, "backend/Dockerfile")))
+	require.NoError(t, os.Rename(filepath.Join(folder, "backend"), filepath.Join(folder, "server")))
 	var notes bytes.Buffer
 	ui := &UI{Out: &bytes.Buffer{}, Err: &notes, Format: Text}
 	require.NoError(t, ui.Init(t.Context(), folder, InitOptions{}))

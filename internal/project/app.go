@@ -214,4 +214,6 @@ type Note struct {
 	LeftOut string `json:"leftOut,omitempty"`
 	// Privilege is the app that lacks rights for which its Compose file asks, until pawskind.yaml gives them.
 	Privilege string `json:"-"`
+	// Unbuilt is the app that has no Dockerfile, until pawskind.yaml says how to build it.
+	Unbuilt string `json:"-"`
 }

@@ -142,6 +142,9 @@ func (s Stack) Merge(declared []App) Stack {
 				"the service runs from its image, as the Compose file says", app.Name, File)})
 			app.Kind = ""
 		}
+		if app.Dockerfile != "" || app.Kind != "" || app.Path != "" {
+			s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n Note) bool { return n.Unbuilt == app.Name })
+		}
 		s.Apps[i] = s.Apps[i].with(app)
 	}
 	return s

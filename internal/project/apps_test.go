@@ -113,3 +113,9 @@ func TestStackMerge_KeepsTheImageOfAService(t *testing.T) {
 	require.Empty(t, built.Command)
 	require.Equal(t, []Volume{{Name: "m2", Target: "/root/.m2"}}, built.Container.Volumes)
 }
+
+func TestMerge_DropsTheNoteOnAMissingDockerfile(t *testing.T) {
+	stack := Stack{Apps: []App{{Name: "web"}, {Name: "api"}}, Notes: []Note{{Unbuilt: "web"}, {Unbuilt: "api"}}}
+	merged := stack.Merge([]App{{Name: "web", Dockerfile: "docker/web"}, {Name: "api", Port: 80}})
+	require.Equal(t, []Note{{Unbuilt: "api"}}, merged.Notes)
+}

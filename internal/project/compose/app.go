@@ -109,6 +109,7 @@ func (r *reader) build(app *project.App, s types.ServiceConfig) {
 	if !exists(dockerfilePath(s.Build)) {
 		r.note(r.lines.find(s.Name, "build", ""), "The Dockerfile of %s does not exist: %s",
 			s.Name, r.relative(dockerfilePath(s.Build)))
+		r.notes[len(r.notes)-1].Unbuilt = app.Name
 	}
 }
 

@@ -285,7 +285,7 @@ postgresql:
 }
 
 func TestRead_FindsTheDatabaseThatAppsUseBehindAProxy(t *testing.T) {
-	for _, variables := range []string{`{URL: "postgres://postgres:x@front:6000/shop"}`, `{DB_HOST: front, DB_NAME: shop}`} {
+	for _, variables := range []string{`{URL: "postgres://front:6000/shop"}`, `{DB_HOST: front, DB_NAME: shop}`} {
 		_, stack := appsOf(t, map[string]string{
 			"compose.yaml": twoPatronis + frontService + "  web: {image: shop, environment: " + variables + "}",
 			"h.cfg":        writeAndRead,

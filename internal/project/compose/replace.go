@@ -33,8 +33,8 @@ func (d Databases) stored(service string) Place {
 	return d.Stored(service)
 }
 
-// choice returns what pawskind.yaml says of a cluster, or "". A replica or a Sentinel with its own image does not decide
-// for the others.
+// choice returns what pawskind.yaml says of a cluster, or "". A replica or a Sentinel with its own image does not
+// decide for the others.
 func (d Databases) choice(c cluster) (choice string) {
 	for _, m := range c {
 		if own := d.Choices[m.Name]; own == highlyAvailable {

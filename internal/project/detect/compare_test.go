@@ -85,7 +85,7 @@ func TestLeadToServices(t *testing.T) {
 func TestCompare_FindsDockerfilesThatHaveMoved(t *testing.T) {
 	found, root := find(t, map[string]string{
 		"pom.xml": springPOM, "src/main/java/Main.java": springMainClass,
-		"package.json":          `{"dependencies": {"next": "15"}, "scripts": {"build": "next build", "start": "next start"}}`,
+		"package.json":          `{"dependencies": {"next": "15"}, "scripts": {"build": "next", "start": "next start"}}`,
 		"docker/Dockerfile":     "FROM maven:3\nCOPY pom.xml .\nCOPY src src\nRUN mvn package\nCMD java -jar target/a.jar\n",
 		"docker/web.Dockerfile": "FROM node:22\nCOPY package.json .\nRUN npm install\nCMD npm start\n",
 	})
