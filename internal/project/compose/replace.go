@@ -1,7 +1,6 @@
 package compose
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 )
@@ -37,10 +36,8 @@ func (d Databases) stored(service string) Place {
 // decide for the others.
 func (d Databases) choice(c cluster) (choice string) {
 	for _, m := range c {
-		if own := d.Choices[m.Name]; own == highlyAvailable {
-			return own
-		} else if m.part == leader {
-			choice = cmp.Or(choice, own)
+		if own := d.Choices[m.Name]; own == highlyAvailable || m.part == leader && choice == "" {
+			choice = own
 		}
 	}
 	return choice
