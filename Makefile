@@ -257,6 +257,10 @@ test-faults: images node-image ## Run all end-to-end tests, also the slow ones: 
 test-security: $(PAWSKIND) ## Run the attack matrix against your running stack
 	@go test -count=1 -timeout 10m -v ./test/security
 
+.PHONY: test-cgroup2
+test-cgroup2: host ## Inject each fault in a virtual machine with cgroup v2; needs root and qemu-system-x86
+	@PAWSKIND_GUEST_IMAGE=$$(go run ./hack/nodeimage -build) CGO_ENABLED=0 go test -count=1 -timeout 30m -v ./test/cgroup2
+
 .PHONY: test-podman
 test-podman: ## Run the end-to-end tests on Podman
 	@PAWSKIND_PROVIDER=podman hack/host/setup.sh
