@@ -44,6 +44,7 @@ works() {
 # Tests whether the capability bounding set lacks CAP_SYS_RESOURCE (bit 24).
 lacks_sys_resource() {
   local bounding
+  [ -r /proc/self/status ] || return 1 # the engine has a virtual machine
   bounding=$(awk '/^CapBnd:/ {print $2}' /proc/self/status)
   (((16#$bounding >> 24 & 1) == 0))
 }
@@ -154,6 +155,7 @@ CONF
 # Each kind node needs about 250 inotify instances.
 raise_inotify() {
   local name want have
+  [ -d /proc/sys/fs/inotify ] || return 0
   while read -r name want; do
     have=$(cat "/proc/sys/fs/inotify/$name")
     if [ "$have" -lt "$want" ] && [ -w "/proc/sys/fs/inotify/$name" ] &&

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/snapshot"
 )
 
@@ -72,7 +73,7 @@ func (s Store) Adopt(unfinished, name string) error {
 	from, to := s.Path(unfinished), s.Path(name)
 	var err error
 	if _, missing := os.Stat(to); missing == nil {
-		err = errors.Join(snapshot.Swap(from, to), os.RemoveAll(from))
+		err = errors.Join(datadir.Swap(from, to), os.RemoveAll(from))
 	} else {
 		err = os.Rename(from, to)
 	}

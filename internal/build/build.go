@@ -31,10 +31,10 @@ type Builder struct {
 	Project string
 
 	pulling sync.Mutex
-	// unreachable are the registries that did not answer, with the reason.
-	unreachable map[string]error
-	once        sync.Once
-	buildKit    bool
+	// unanswered are the registries that did not answer.
+	unanswered map[attempt]bool
+	once       sync.Once
+	buildKit   bool
 }
 
 // Image is the image of an application.
@@ -84,8 +84,12 @@ func (b *Builder) ensure(ctx context.Context, app project.App) (Image, error) {
 	if w.instead == nil || len(b.missing(ctx, w.pulls)) == 0 {
 		return b.make(ctx, app, w)
 	}
-	if image, ok, err := b.existing(ctx, app, *w.instead); ok || err != nil {
+	image, ok, err := b.existing(ctx, app, *w.instead)
+	if err != nil || ok && !b.pullsAgain(ctx, b.missing(ctx, w.pulls)) {
 		return image, err
+	}
+	if _, reason := b.pullAll(ctx, b.missing(ctx, w.pulls), engine.AnswerTimeout); refused(reason) {
+		return Image{}, notPulled(app, reason)
 	}
 	return b.makeFirst(ctx, app, []way{w, *w.instead}, nil)
 }
@@ -178,10 +182,8 @@ func (b *Builder) make(ctx context.Context, app project.App, w way) (Image, erro
 			return Image{}, err
 		}
 	}
-	if missing, reason := b.pullAll(ctx, b.missing(ctx, w.pulls)); len(missing) > 0 {
-		return Image{}, &UnavailableError{app.Name, problem.New(problem.AppNoImage,
-			"app %s is left out: %s cannot be pulled", app.Name, missing[0].ref).Because(reason).
-			Do("Connect to its registry, or load the image with: %s load", b.Engine.Kind)}
+	if _, reason := b.pullAll(ctx, b.missing(ctx, w.pulls), engine.AnswerTimeout); reason != nil {
+		return Image{}, notPulled(app, reason)
 	}
 	for _, image := range w.needs {
 		if _, err := b.images().EnsureImage(ctx, image); err != nil {
@@ -201,7 +203,7 @@ func (b *Builder) make(ctx context.Context, app project.App, w way) (Image, erro
 				return Image{}, err
 			}
 		}
-		if w.syntax != "" && w.image.BuildKit && b.pull(ctx, w.syntax) == nil {
+		if w.syntax != "" && b.pull(ctx, w.syntax, engine.AnswerTimeout) == nil {
 			w.image.Recipe = slices.Concat([]byte("# syntax="+w.syntax+"\n"), w.image.Recipe)
 		}
 		if err := b.images().Build(ctx, w.image, made); err != nil {

@@ -20,8 +20,9 @@ const appUser = 10001
 
 // config is an image's configuration, as the engine describes it.
 type config struct {
-	ID     string `json:"Id"`
-	Config struct {
+	ID           string `json:"Id"`
+	Architecture string
+	Config       struct {
 		User         string
 		WorkingDir   string
 		ExposedPorts map[string]struct{}
@@ -71,6 +72,9 @@ func (b *Builder) finish(ctx context.Context, app project.App, made, ref string)
 	c, ok := b.inspect(ctx, made)
 	if !ok {
 		return Image{}, fmt.Errorf("read the configuration of image %s", made)
+	}
+	if err := b.checkArchitecture(app, c); err != nil {
+		return Image{}, err
 	}
 	files, err := b.open(ctx, made)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -20,6 +21,27 @@ func (e *UnavailableError) Error() string { return e.Problem.Error() }
 
 // Unwrap returns the problem with its code.
 func (e *UnavailableError) Unwrap() error { return e.Problem }
+
+// notPulled returns the error of an app that needs an image which was not pulled.
+func notPulled(app project.App, reason error) error {
+	p := problem.New(problem.AppNoImage, "app %s is left out", app.Name).Because(reason)
+	if refused(reason) {
+		return &UnavailableError{app.Name, p.Do("Check the image's name, log in to its registry, or wait for its rate limit")}
+	}
+	return &UnavailableError{app.Name, p.Do("Connect to its registry, or load the image into the container engine")}
+}
+
+// checkArchitecture returns an error for an image that the nodes cannot run. Docker would emulate its CPU, but
+// containerd refuses to load it.
+func (b *Builder) checkArchitecture(app project.App, c config) error {
+	if c.Architecture == "" || "linux/"+c.Architecture == b.Engine.Platform() {
+		return nil
+	}
+	return &UnavailableError{app.Name, problem.New(problem.AppNoImage,
+		"app %s is left out: its image is for linux/%s, and the cluster runs %s", app.Name, c.Architecture,
+		b.Engine.Platform()).
+		Do("Use an image for %s, or keep the services in Docker Compose: pawskind up --databases-only", b.Engine.Platform())}
+}
 
 // finished returns the image of an app that is not built. The engine's image is never pulled again.
 func (b *Builder) finished(ctx context.Context, app project.App) (Image, error) {
@@ -39,19 +61,19 @@ func (b *Builder) finished(ctx context.Context, app project.App) (Image, error) 
 			return Image{}, err
 		}
 		w.image.Recipe = []byte("FROM " + ref + "\n")
-		if image, ok, err := b.existing(ctx, app, w); ok || err != nil {
+		image, ok, err := b.existing(ctx, app, w)
+		if err != nil || ok && !b.pullsAgain(ctx, []base{{ref: app.Image}}) {
 			return image, err
 		}
 	}
-	err := b.pull(ctx, app.Image)
+	_, err := b.pullAll(ctx, b.missing(ctx, []base{{ref: app.Image}}), engine.AnswerTimeout)
 	switch {
 	case ctx.Err() != nil:
 		return Image{}, ctx.Err()
-	case err != nil && replaceable:
+	case err != nil && replaceable && !refused(err):
 		return b.make(ctx, app, w)
 	case err != nil:
-		return Image{}, &UnavailableError{app.Name, problem.New(
-			problem.AppNoImage, "app %s is left out: %s cannot be pulled", app.Name, app.Image).Because(err)}
+		return Image{}, notPulled(app, err)
 	}
 	if c, ok = b.inspect(ctx, app.Image); !ok {
 		return Image{}, fmt.Errorf("read the configuration of image %s", app.Image)

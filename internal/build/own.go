@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/noregistry"
 	"github.com/paws360/pawskind/internal/problem"
@@ -33,8 +34,8 @@ type own struct {
 	impossible []string
 }
 
-// dockerfile returns the image of a project's Dockerfile. If its base images cannot be had, local ones take their
-// place, or a recipe is used instead of the Dockerfile.
+// dockerfile returns the image of a project's Dockerfile. If no registry answers, local base images take the
+// place of its own, or a recipe is used instead of the Dockerfile.
 func (b *Builder) dockerfile(ctx context.Context, app project.App) (Image, error) {
 	o, err := b.own(ctx, app)
 	if err != nil {
@@ -48,19 +49,22 @@ func (b *Builder) dockerfile(ctx context.Context, app project.App) (Image, error
 	if len(missing) == 0 && len(o.impossible) == 0 {
 		return b.make(ctx, app, asked)
 	}
-	for _, w := range b.otherWays(o, missing, nil) {
-		if image, ok, err := b.existing(ctx, app, w); ok || err != nil {
+	for _, w := range b.otherWays(o, missing) {
+		if image, ok, err := b.existing(ctx, app, w); err != nil || ok && !b.pullsAgain(ctx, missing) {
 			return image, err
 		}
 	}
-	missing, reason := b.pullAll(ctx, missing)
+	missing, reason := b.pullAll(ctx, b.missing(ctx, missing), engine.AnswerTimeout)
 	if ctx.Err() != nil {
 		return Image{}, ctx.Err()
+	}
+	if refused(reason) {
+		return Image{}, notPulled(app, reason)
 	}
 	if len(missing) == 0 && len(o.impossible) == 0 {
 		return b.make(ctx, app, asked)
 	}
-	return b.makeFirst(ctx, app, b.otherWays(o, missing, reason), o.unavailable(missing, reason))
+	return b.makeFirst(ctx, app, b.otherWays(o, missing), o.unavailable(missing))
 }
 
 // makeFirst builds the first way that works. Without any, it returns err.
@@ -109,9 +113,10 @@ func (b *Builder) own(ctx context.Context, app project.App) (own, error) {
 	}
 	o.image = images.Image{
 		Name: b.name(app) + "-build", Context: app.Path, Only: names, Target: app.Target, Takes: time.Minute,
-		Args: maps.Clone(app.BuildArgs), BuildKit: o.file.needsBuildKit() && b.hasBuildKit(ctx),
+		Args: maps.Clone(app.BuildArgs),
 	}
-	if !o.image.BuildKit {
+	if !o.file.needsBuildKit() || !b.hasBuildKit(ctx) {
+		o.syntax = ""
 		o.file, o.impossible = o.file.classic()
 		o.image.Args = o.file.platformArgs()
 		maps.Copy(o.image.Args, app.BuildArgs)
@@ -122,7 +127,7 @@ func (b *Builder) own(ctx context.Context, app project.App) (own, error) {
 
 // hasBuildKit reports whether the engine has a builder with the features of BuildKit.
 func (b *Builder) hasBuildKit(ctx context.Context) bool {
-	b.once.Do(func() { b.buildKit = b.Engine.Kind == "podman" || b.Engine.Run(ctx, "buildx", "version") == nil })
+	b.once.Do(func() { b.buildKit = b.Engine.Kind == "podman" || b.Engine.Buildx(ctx) != "" })
 	return b.buildKit
 }
 
@@ -138,7 +143,7 @@ func (b *Builder) missing(ctx context.Context, bases []base) []base {
 }
 
 // obstacle says why the Dockerfile cannot be built as it is.
-func (o own) obstacle(missing []base, reason error) string {
+func (o own) obstacle(missing []base) string {
 	if len(missing) == 0 {
 		return strings.Join(o.impossible, " and ") + " needs BuildKit, which the container engine lacks"
 	}
@@ -146,17 +151,13 @@ func (o own) obstacle(missing []base, reason error) string {
 	for _, one := range missing {
 		refs = append(refs, one.ref)
 	}
-	text := strings.Join(refs, " and ") + " cannot be pulled"
-	if reason != nil && refused.MatchString(reason.Error()) {
-		text += " (" + reason.Error() + ")"
-	}
-	return text
+	return strings.Join(refs, " and ") + " cannot be pulled"
 }
 
 // unavailable returns the error for a Dockerfile that cannot be built, if there is no other way.
-func (o own) unavailable(missing []base, reason error) error {
+func (o own) unavailable(missing []base) error {
 	p := problem.New(problem.AppNoImage, "app %s is left out, because its Dockerfile cannot be built: %s",
-		o.app.Name, o.obstacle(missing, reason))
+		o.app.Name, o.obstacle(missing))
 	if len(missing) == 0 {
 		p = p.Do("Install docker buildx")
 	}
@@ -180,11 +181,11 @@ func (o own) hasLanguage(kind string) bool {
 
 // otherWays returns how the app can be built without the missing base images: with local ones in their place, then with
 // a recipe for what the Dockerfile copies, if it is in the language of the Dockerfile.
-func (b *Builder) otherWays(o own, missing []base, reason error) []way {
+func (b *Builder) otherWays(o own, missing []base) []way {
 	var ways []way
 	if w, ok := b.standIns(o, missing); ok {
 		w.text = fmt.Sprintf("%s: %s, so its Dockerfile was built with Debian packages of the same software",
-			o.app.Name, o.obstacle(missing, reason))
+			o.app.Name, o.obstacle(missing))
 		ways = append(ways, w)
 	}
 	if folder, kind := shownBy(o.app.Path, o.sources, o.hasLanguage); kind != "" {
@@ -195,7 +196,7 @@ func (b *Builder) otherWays(o own, missing []base, reason error) []way {
 				w = *w.instead // images of the same registry cannot be pulled either
 			}
 			w.text = fmt.Sprintf("%s: %s, so it was built as a %s application without its Dockerfile",
-				o.app.Name, o.obstacle(missing, reason), kind)
+				o.app.Name, o.obstacle(missing), kind)
 			ways = append(ways, w)
 		}
 	}

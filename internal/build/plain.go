@@ -15,6 +15,9 @@ func (b *Builder) plain(ctx context.Context, app project.App, made string) (Imag
 	if !ok {
 		return Image{}, fmt.Errorf("read the configuration of image %s", made)
 	}
+	if err := b.checkArchitecture(app, c); err != nil {
+		return Image{}, err
+	}
 	ref := b.ref(app, c.ID)
 	if !b.Engine.HasImage(ctx, ref) {
 		if err := b.Engine.Run(ctx, "tag", made, ref); err != nil {

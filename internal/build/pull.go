@@ -2,7 +2,8 @@ package build
 
 import (
 	"context"
-	"regexp"
+	"errors"
+	"fmt"
 	"strings"
 	"time"
 
@@ -10,42 +11,59 @@ import (
 	"github.com/paws360/pawskind/internal/noregistry"
 )
 
-// registryTimeout limits the wait for a registry's answer.
-const registryTimeout = 10 * time.Second
-
-// refused matches answers of a registry that works but does not provide this image.
-var refused = regexp.MustCompile(
-	`(?i)manifest unknown|not found|denied|unauthorized|toomanyrequests|no matching manifest`,
-)
-
-// pull pulls an image. After a registry could not be reached, it is not asked again.
-func (b *Builder) pull(ctx context.Context, ref string) error {
-	if noregistry.Offline() {
-		return engine.ErrNoAnswer
-	}
+// pull pulls an image. After a registry did not answer, it is not asked again with this timeout.
+func (b *Builder) pull(ctx context.Context, ref string, timeout time.Duration) error {
 	b.pulling.Lock()
 	defer b.pulling.Unlock()
-	registry, _, _ := strings.Cut(engine.FullName(ref), "/")
-	if err := b.unreachable[registry]; err != nil {
-		return err
+	host, _, _ := strings.Cut(engine.FullName(ref), "/")
+	asked := attempt{host, timeout}
+	if b.unanswered[asked] {
+		return fmt.Errorf("%s cannot be pulled: %w", ref, engine.ErrNoAnswer)
 	}
 	b.Progress.Show(-1, "pulling image %s", ref)
-	err := b.Engine.Pull(ctx, ref, registryTimeout)
-	if err != nil && ctx.Err() == nil && !refused.MatchString(err.Error()) {
-		if b.unreachable == nil {
-			b.unreachable = map[string]error{}
+	err := b.Engine.PullIfOnline(ctx, ref, timeout)
+	if errors.Is(err, engine.ErrNoAnswer) {
+		if b.unanswered == nil {
+			b.unanswered = map[attempt]bool{}
 		}
-		b.unreachable[registry] = err
+		b.unanswered[asked] = true
 	}
 	return err
 }
 
-// pullAll pulls images. It returns those that cannot be had, and why.
-func (b *Builder) pullAll(ctx context.Context, bases []base) (missing []base, reason error) {
+// attempt is a registry with the time that it got for its answer.
+type attempt struct {
+	host    string
+	timeout time.Duration
+}
+
+// pullAll pulls images. It returns those that cannot be had, and why. A registry's refusal is the reason, if there was
+// one.
+func (b *Builder) pullAll(ctx context.Context, bases []base, timeout time.Duration) (missing []base, reason error) {
 	for _, one := range bases {
-		if err := b.pull(ctx, one.ref); err != nil && !noregistry.Base(ctx, b.Engine, b.Root, one.ref) {
-			missing, reason = append(missing, one), err
+		err := b.pull(ctx, one.ref, timeout)
+		if errors.Is(err, engine.ErrNoAnswer) && noregistry.IsBase(one.ref) {
+			if failed := noregistry.Base(b.Engine, b.Progress).Make(ctx); failed == nil {
+				continue
+			}
+		}
+		if err == nil {
+			continue
+		}
+		missing = append(missing, one)
+		if !refused(reason) {
+			reason = err
 		}
 	}
 	return missing, reason
+}
+
+// refused reports whether a pull failed although its registry answered. Then the user has to log in, wait or correct a
+// name, and nothing takes the place of the image.
+func refused(err error) bool { return err != nil && !errors.Is(err, engine.ErrNoAnswer) }
+
+// pullsAgain pulls images whose replacements were built earlier, and reports whether the engine has all of them now.
+func (b *Builder) pullsAgain(ctx context.Context, bases []base) bool {
+	missing, _ := b.pullAll(ctx, bases, engine.ProbeTimeout)
+	return len(bases) > 0 && len(missing) == 0
 }

@@ -155,7 +155,7 @@ func gradleAvailable(ctx context.Context, root string) error {
 		return problem.New(problem.AppNotBuilt, "%s has no Gradle wrapper", root).
 			Do("Run gradle wrapper there, and commit what it writes")
 	}
-	ctx, cancel := context.WithTimeout(ctx, registryTimeout)
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodHead, url, nil)
 	if err != nil {

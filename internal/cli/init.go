@@ -48,8 +48,8 @@ type InitResult struct {
 	Stack project.Stack `json:"stack"`
 }
 
-// Init writes pawskind.yaml for the application in a folder. It changes no other file, and no pawskind.yaml that
-// differs unless Force is set.
+// Init writes pawskind.yaml for the application in a folder. It changes no pawskind.yaml that differs unless Force is
+// set, and no other file than .dockerignore.
 func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 	found, err := plan.Find(ctx, folder, o.Name)
 	if err != nil {
@@ -67,6 +67,9 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 		if result.State, err = ui.writeConfig(result.File, content, o.Force); err != nil {
 			return err
 		}
+		if result.State != InitKept {
+			ui.ignoreLocal(folder, found.Stack)
+		}
 	}
 	return ui.Show(result, func(out io.Writer) {
 		switch result.State {
@@ -80,6 +83,20 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 			_, _ = fmt.Fprintf(out, "%s was not changed. To replace it, run pawskind init --force\n", project.File)
 		}
 	})
+}
+
+// ignoreLocal keeps pawskind's files out of the user's own builds, if the project has a Dockerfile for its folder.
+func (ui *UI) ignoreLocal(folder string, stack project.Stack) {
+	if _, err := os.Stat(filepath.Join(folder, "Dockerfile")); err != nil && !stack.BuildsFolder(folder) {
+		return
+	}
+	for _, name := range project.ExposingLocal(folder) {
+		if err := project.IgnoreLocal(folder, name); err != nil {
+			ui.Note("Add %s to %s, or docker build reads the data and the passwords: %s", project.LocalFolder, name, err)
+			continue
+		}
+		ui.Note("Added %s to %s, so that docker build does not read the data and the passwords.", project.LocalFolder, name)
+	}
 }
 
 // withoutArguments returns the stack without the arguments of builds and commands, which can contain secrets.

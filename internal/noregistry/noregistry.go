@@ -4,25 +4,11 @@
 package noregistry
 
 import (
-	"context"
-	"os"
-	"time"
-
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/noregistry/bases"
 	"github.com/paws360/pawskind/internal/noregistry/node"
+	"github.com/paws360/pawskind/internal/progress"
 )
-
-// answerTimeout is how long a registry may take to start answering.
-const answerTimeout = 20 * time.Second
-
-// Offline reports whether the user wants no images to be pulled.
-func Offline() bool { return os.Getenv("PAWSKIND_OFFLINE") == "1" }
-
-// Pull pulls an image. It returns engine.ErrNoAnswer early if the registry does not answer.
-func Pull(ctx context.Context, e *engine.Engine, ref string) error {
-	return e.Pull(ctx, ref, answerTimeout)
-}
 
 // Build is what the build of a node image needs.
 type Build = node.Options
@@ -30,15 +16,15 @@ type Build = node.Options
 // NodeImage returns the node image that can be built from a checkout.
 func NodeImage(b Build) (*node.Image, error) { return node.New(b) }
 
-// Debian ensures that the engine has the image debian:SUITE-slim.
-func Debian(ctx context.Context, e *engine.Engine, root, suite string) error {
-	return bases.Debian(ctx, e, root, suite)
-}
+// Debian is the base image debian:SUITE-slim.
+type Debian = bases.Debian
 
-// Base provides a base image that cannot be pulled, if it is the Debian that all stand-ins are built on. It reports
-// whether the engine has it now.
-func Base(ctx context.Context, e *engine.Engine, root, ref string) bool {
-	return engine.FullName(ref) == "docker.io/library/debian:trixie-slim" && Debian(ctx, e, root, "trixie") == nil
+// IsBase reports whether an image is the Debian that all stand-ins are built on.
+func IsBase(ref string) bool { return engine.FullName(ref) == bases.Debian{Suite: bases.Suite}.Ref() }
+
+// Base returns the Debian that all stand-ins are built on.
+func Base(e *engine.Engine, p *progress.Progress) Debian {
+	return Debian{Engine: e, Progress: p, Suite: bases.Suite}
 }
 
 // StandIn returns the image that can take the place of a base image such as node:22, if there is one.

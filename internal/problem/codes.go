@@ -19,6 +19,7 @@ const (
 	DataDiffers        Code = "ERR_CONFIG_005"
 	ConfigForeign      Code = "ERR_CONFIG_006"
 	DataForeign        Code = "ERR_CONFIG_007"
+	DataVolumeUnusable Code = "ERR_CONFIG_008"
 	ComposeInvalid     Code = "ERR_CONFIG_010"
 	NoApplication      Code = "ERR_CONFIG_011"
 
@@ -62,6 +63,8 @@ const (
 	EngineDenied     Code = "ERR_SYS_016"
 	ToolMissing      Code = "ERR_SYS_017"
 	EngineRootless   Code = "ERR_SYS_018"
+	FolderUnfit      Code = "ERR_SYS_019"
+	PlatformUnfit    Code = "ERR_SYS_020"
 
 	PortInUse   Code = "ERR_NET_001"
 	Unreachable Code = "ERR_NET_002"

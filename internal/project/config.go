@@ -22,6 +22,14 @@ const (
 	ProfileFast = "fast"
 )
 
+// Places of the data.
+const (
+	// DataInAuto is the volume where databases cannot rely on the folder.
+	DataInAuto   = "auto"
+	DataInFolder = "folder"
+	DataInVolume = "volume"
+)
+
 const maxPort = 65535
 
 // File is the name of the configuration file.
@@ -67,6 +75,8 @@ type Config struct {
 	CI CI
 	// DataDir is the absolute path of the folder with the volumes.
 	DataDir string
+	// DataIn chooses the place of new data. Existing data stays where it is.
+	DataIn string
 	// ShapeOf is a folder with data that the environment has to fit, if it is not that of the cluster.
 	ShapeOf string
 	// NodeImage replaces the node image that pawskind builds.
@@ -233,6 +243,8 @@ func Settings() []Setting {
 		},
 		path("compose", "Compose file with the project's services", func(c *Config) *string { return &c.Compose }),
 		path("dataDir", "folder of the volumes", func(c *Config) *string { return &c.DataDir }),
+		text("dataIn", "place of new data: folder, volume (of the container engine) or auto",
+			func(c *Config) *string { return &c.DataIn }, oneOf(DataInAuto, DataInFolder, DataInVolume)),
 		text("nodeImage", "image of the cluster's nodes", func(c *Config) *string { return &c.NodeImage }, image),
 		path("environment", "file of the PawsEnvironment", func(c *Config) *string { return &c.Environment }),
 		path(
@@ -353,21 +365,8 @@ func defaults(root string) *Config {
 		Bind:    "127.0.0.1",
 		Ports:   Ports{Postgres: 5432, Redis: 6379},
 		DataDir: filepath.Join(root, LocalFolder, "data"),
+		DataIn:  DataInAuto,
 		Timeout: 5 * time.Minute,
 		Root:    root, origins: map[string]string{},
 	}
-}
-
-// checkoutFiles exist in every checkout of pawskind: build inputs, and the first script that a
-// build runs.
-var checkoutFiles = []string{"go.mod", "images", "hack", "internal/noregistry/bases/ensure.sh"}
-
-// isCheckout reports whether a folder is a checkout of pawskind.
-func isCheckout(folder string) bool {
-	for _, name := range checkoutFiles {
-		if _, err := os.Stat(filepath.Join(folder, name)); err != nil {
-			return false
-		}
-	}
-	return true
 }

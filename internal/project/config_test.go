@@ -140,7 +140,7 @@ func TestLoad_RefusesFilesOfOtherUsers(t *testing.T) {
 // A build runs scripts of the sources on this machine, so a cloned repository must not choose them.
 func TestLoad_TakesNoSourcesFromARepository(t *testing.T) {
 	folder := t.TempDir()
-	for _, name := range []string{"go.mod", "images/x", "internal/noregistry/bases/ensure.sh", "hack/x"} {
+	for _, name := range []string{"go.mod", "images/x", "internal/noregistry/bases/x", "hack/x"} {
 		write(t, filepath.Join(folder, name), "")
 	}
 	write(t, filepath.Join(folder, File), "name: a\nsource: .\n")

@@ -23,7 +23,7 @@ func checkout(t *testing.T, file string) string {
 	t.Helper()
 	root := t.TempDir()
 	for _, name := range []string{
-		"go.mod", "images/x", "internal/noregistry/bases/ensure.sh", "hack/x", "test/apps/backend/x",
+		"go.mod", "images/x", "internal/noregistry/bases/x", "hack/x", "test/apps/backend/x",
 		"test/apps/frontend/x",
 	} {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o755))

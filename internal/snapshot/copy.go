@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/patroni"
 )
 
@@ -21,7 +21,7 @@ var copyScript = patroni.UnusedWAL + copySource
 
 // Copier copies folders whose files belong to the users of containers.
 type Copier struct {
-	Engine *engine.Engine
+	Data datadir.Place
 	// Image has a shell and GNU's tools.
 	Image string
 	// Freeze stops the servers that write to a folder. Thaw continues them, and does nothing if they run.
@@ -40,7 +40,7 @@ type Copied struct {
 // Copy copies a folder as it is at one instant. The servers are frozen only for the end of the copy.
 func (c Copier) Copy(ctx context.Context, from, to string) (Copied, error) {
 	var result Copied
-	if err := os.MkdirAll(to, 0o700); err != nil {
+	if err := c.Data.Mkdir(ctx, to); err != nil {
 		return result, err
 	}
 	container := fmt.Sprintf("pawskind-copy-%d", os.Getpid())
@@ -55,10 +55,10 @@ func (c Copier) Copy(ctx context.Context, from, to string) (Copied, error) {
 	}
 	ended := make(chan error, 1)
 	go func() {
-		err := c.Engine.Stream(ctx, stdin, stdout,
+		err := c.Data.Engine.Stream(ctx, stdin, stdout,
 			"run", "--rm", "--interactive", "--name="+container, "--pull=never", "--network=none", "--user=0",
-			"--security-opt=label=disable", "--volume="+from+":/data:ro", "--volume="+to+":/copy", "--entrypoint=bash",
-			c.Image, "-c", copyScript, "copy", "/data", "/copy")
+			"--security-opt=label=disable", "--volume="+c.Data.Source(from)+":/data:ro",
+			"--volume="+c.Data.Source(to)+":/copy", "--entrypoint=bash", c.Image, "-c", copyScript, "copy", "/data", "/copy")
 		_, _ = stdin.Close(), stdout.Close()
 		ended <- err
 	}()
@@ -78,10 +78,10 @@ func (c Copier) Copy(ctx context.Context, from, to string) (Copied, error) {
 	}
 	_, _ = input.Close(), output.Close()
 	if err != nil || ctx.Err() != nil { // the end of the client does not stop the container
-		_ = c.Engine.Remove(context.WithoutCancel(ctx), container)
+		_ = c.Data.Engine.Remove(context.WithoutCancel(ctx), container)
 	}
 	if err := errors.Join(err, <-ended); err != nil {
 		return result, fmt.Errorf("copy %s: %w", from, err)
 	}
-	return result, nil
+	return result, c.Data.CopyDescriptions(from, to)
 }

@@ -24,8 +24,8 @@ func (c Copier) Share(ctx context.Context, store Store, folder string) (int64, e
 	const mounted = "/snapshots"
 	arguments := []string{
 		"run", "--rm", "--name=" + sharing(store), "--pull=never", "--network=none", "--user=0",
-		"--security-opt=label=disable", "--volume=" + store.Folder + ":" + mounted, "--entrypoint=bash", c.Image,
-		"-c", shareScript, "share",
+		"--security-opt=label=disable", "--volume=" + c.Data.Source(store.Folder) + ":" + mounted, "--entrypoint=bash",
+		c.Image, "-c", shareScript, "share",
 		Store{mounted}.Data(folder),
 	}
 	for _, one := range list {
@@ -36,7 +36,7 @@ func (c Copier) Share(ctx context.Context, store Store, folder string) (int64, e
 	if err := os.WriteFile(filepath.Join(store.Path(folder), sharedDescription), nil, 0o600); err != nil {
 		return 0, err
 	}
-	output, err := c.Engine.Output(ctx, arguments...)
+	output, err := c.Data.Engine.Output(ctx, arguments...)
 	if err != nil {
 		_ = c.EndSharing(context.WithoutCancel(ctx), store)
 		return 0, fmt.Errorf("store equal files once: %w", err)
@@ -52,9 +52,9 @@ func sharing(store Store) string {
 // EndSharing ends what an interrupted command has left: the end of the engine's client does not stop a container. It
 // would make links in the next snapshot while that is written.
 func (c Copier) EndSharing(ctx context.Context, store Store) error {
-	left, err := c.Engine.Output(ctx, "ps", "--all", "--quiet", "--filter", "name=^"+sharing(store)+"$")
+	left, err := c.Data.Engine.Output(ctx, "ps", "--all", "--quiet", "--filter", "name=^"+sharing(store)+"$")
 	if err != nil || len(left) == 0 {
 		return err
 	}
-	return c.Engine.Remove(ctx, sharing(store))
+	return c.Data.Engine.Remove(ctx, sharing(store))
 }

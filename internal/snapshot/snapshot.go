@@ -113,15 +113,3 @@ func (s Store) RemoveEmpty() {
 		_ = os.Remove(filepath.Dir(s.Folder))
 	}
 }
-
-// swapByRename exchanges two folders on systems that cannot do it in one step.
-func swapByRename(a, b string) error {
-	aside := b + ".swap"
-	if err := os.Rename(a, aside); err != nil {
-		return err
-	}
-	if err := os.Rename(b, a); err != nil {
-		return errors.Join(err, os.Rename(aside, a))
-	}
-	return os.Rename(aside, b)
-}

@@ -99,19 +99,6 @@ func TestList_HasCompleteSnapshots(t *testing.T) {
 	require.NoFileExists(t, filepath.Join(store.Path("third"), description), "older versions would restore its links")
 }
 
-func TestSwap(t *testing.T) {
-	for name, swap := range map[string]func(a, b string) error{"in one step": Swap, "by renaming": swapByRename} {
-		t.Run(name, func(t *testing.T) {
-			a, b := filepath.Join(t.TempDir(), "a"), filepath.Join(t.TempDir(), "b")
-			require.NoError(t, os.MkdirAll(filepath.Join(a, "of-a"), 0o755))
-			require.NoError(t, os.MkdirAll(filepath.Join(b, "of-b"), 0o755))
-			require.NoError(t, swap(a, b))
-			require.DirExists(t, filepath.Join(a, "of-b"))
-			require.DirExists(t, filepath.Join(b, "of-a"))
-		})
-	}
-}
-
 func TestValidName(t *testing.T) {
 	for name, valid := range map[string]bool{
 		"before-refactoring": true, "2026-12-20-101500": true, "2026-12-20_10-15-00": true,

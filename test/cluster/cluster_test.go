@@ -100,7 +100,7 @@ func create(t *testing.T) other {
 		_ = c.Delete(context.Background())
 		cluster.DeleteStores(context.Background(), e, name)
 	})
-	kubeadm, containerd := nodeimage.KindPatches()
+	kubeadm, containerd := nodeimage.KindPatches(e)
 	require.NoError(t, c.Create(t.Context(), cluster.Config{
 		Name: name, Nodes: 3, Image: node, DataDir: t.TempDir(), Bind: "127.0.0.1",
 		KubeadmPatches: kubeadm, ContainerdPatches: containerd,

@@ -18,7 +18,9 @@ import (
 	"github.com/paws360/pawskind/internal/ci/tree"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/noregistry"
 	"github.com/paws360/pawskind/internal/pki"
+	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/redis"
 )
 
@@ -174,11 +176,12 @@ func TestPipelineRunsInContainers(t *testing.T) {
 	in(t, adds)
 	for _, kind := range []string{"docker", "podman"} {
 		t.Run(kind, func(t *testing.T) {
-			if _, err := engine.Detect(t.Context(), kind); err != nil && kind != engineName {
+			e, err := engine.Detect(t.Context(), kind)
+			if err != nil && kind != engineName {
 				t.Skip(err)
 			}
-			script := filepath.Join(checkout, "internal/noregistry/bases/ensure.sh")
-			require.Zero(t, command(t, checkout, []string{"ENGINE=" + kind}, script, "trixie").code)
+			require.NoError(t, err)
+			require.NoError(t, noregistry.Base(e, progress.New(t.Output(), progress.Style{Quiet: true})).Provide(t.Context()))
 			runsInContainers(t, kind)
 			runsContainerActions(t, kind)
 		})

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/nodeimage"
 )
 
@@ -153,7 +154,7 @@ func TestTroubleshooting_StartOfAMissingOperator(t *testing.T) {
 func TestTroubleshooting_PrivilegedContainersWithoutSysResource(t *testing.T) {
 	slowest(t)
 	in(t, reads)
-	if engineName != "docker" || !nodeimage.DetectHost().NoSysResource {
+	if engineName != "docker" || !nodeimage.DetectHost(&engine.Engine{}).NoSysResource {
 		t.Skip("this machine has the capability, or Podman")
 	}
 	image := command(t, home, nil, engineName, "inspect", "--format", "{{.Config.Image}}", node)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/images"
+	"github.com/paws360/pawskind/internal/noregistry"
 	"github.com/paws360/pawskind/internal/progress"
 )
 
@@ -70,7 +71,7 @@ func newARM64(t *testing.T) arm64 {
 	bar := progress.New(t.Output(), progress.Style{Quiet: true}) // its estimates are for builds without emulation
 	t.Cleanup(func() { bar.Finish() })
 	a := arm64{&images.Builder{Engine: used, Root: root, Progress: bar}, t.TempDir()}
-	run(t, root, "env", "ENGINE="+used.Kind, "internal/noregistry/bases/ensure.sh", "trixie", "arm64")
+	require.NoError(t, noregistry.Debian{Engine: used, Progress: bar, Suite: "trixie", ARM64: true}.Provide(t.Context()))
 	run(t, root, "env", "GOOS=linux", "GOARCH=arm64", "go", "build", "-o", a.programs+"/bin/",
 		"./cmd/manager", "./cmd/agent", "./cmd/member", "./cmd/pause")
 	return a

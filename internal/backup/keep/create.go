@@ -50,7 +50,7 @@ func (k Keeper) create(ctx context.Context, s source, m backup.Manifest, verify 
 	return draft.Manifest, nil
 }
 
-// source is a copy of the cluster's data.
+// source is a copy of the cluster's data, by the path that containers mount.
 type source struct {
 	data  string
 	bytes int64

@@ -55,7 +55,7 @@ func (k Keeper) save(ctx context.Context, copier snapshot.Copier, o Order) (
 		return m, saved, err
 	}
 	m = backup.Manifest{Name: o.Name, Time: saved.Time, Snapshot: o.Snapshot}
-	m, err = k.create(ctx, source{store.Store().Data(saved.Name), saved.Bytes}, m, o.Verify)
+	m, err = k.create(ctx, source{copier.Data.Source(store.Store().Data(saved.Name)), saved.Bytes}, m, o.Verify)
 	if err != nil || !o.Snapshot {
 		return m, saved, err
 	}

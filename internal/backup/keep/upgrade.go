@@ -11,7 +11,6 @@ import (
 	"github.com/paws360/pawskind/internal/backup"
 	"github.com/paws360/pawskind/internal/backup/scratch"
 	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/patroni"
@@ -60,18 +59,15 @@ func (k Keeper) leave(ctx context.Context, c *cluster.Cluster, nodes []cluster.N
 	if _, _, err := k.save(ctx, copier, Order{Name: name, Snapshot: true}); err != nil {
 		return err
 	}
-	e, err := k.Engine(ctx)
-	if err == nil {
-		err = c.Delete(ctx)
-	}
-	if err != nil {
+	if err := c.Delete(ctx); err != nil {
 		return err
 	}
 	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)
 	for _, pattern := range []string{"data-patroni-*", "data-etcd-*"} {
-		found, _ := filepath.Glob(filepath.Join(folder, pattern))
-		for _, path := range found {
-			err = errors.Join(err, datadir.Delete(ctx, e, "", path))
+		found, listing := copier.Data.Glob(ctx, folder, pattern)
+		err = errors.Join(err, listing)
+		for _, name := range found {
+			err = errors.Join(err, copier.Data.Delete(ctx, filepath.Join(folder, name)))
 		}
 	}
 	return errors.Join(err, install.SetPostgres(k.Config.ClusterData(), k.Config.Namespace, version))

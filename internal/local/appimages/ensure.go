@@ -24,6 +24,8 @@ type Builder struct {
 	Progress *progress.Progress
 	// built are the images of apps, by how they are made. Services often share one.
 	built map[string]build.Image
+	// builder is shared by all apps, so that a registry that does not answer is asked once.
+	builder *build.Builder
 }
 
 // Ensure returns the references of the images. Apps without one are removed from the environment, and the others start
@@ -100,8 +102,10 @@ func (b *Builder) imageOf(ctx context.Context, app project.App) (build.Image, er
 			return image, nil
 		}
 	}
-	builder := &build.Builder{Engine: b.Engine, Progress: b.Progress, Root: b.Config.Source, Project: b.Config.Name}
-	image, err := builder.Ensure(ctx, app)
+	if b.builder == nil {
+		b.builder = &build.Builder{Engine: b.Engine, Progress: b.Progress, Root: b.Config.Source, Project: b.Config.Name}
+	}
+	image, err := b.builder.Ensure(ctx, app)
 	if err == nil && image.Way != "" {
 		b.Progress.Note("%s", image.Way)
 	}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
+	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -17,9 +17,6 @@ type Pulled struct {
 	// Error is why it was not pulled.
 	Error string `json:"error,omitempty"`
 }
-
-// answerTimeout is how long a registry may take to start answering.
-const answerTimeout = 20 * time.Second
 
 // PullNewer pulls the finished images of the project's apps again. A name such as web:latest can mean another version
 // than before.
@@ -39,7 +36,7 @@ func (a All) PullNewer(ctx context.Context) ([]Pulled, error) {
 	for _, ref := range finished(a.Config.Stack.Apps) {
 		a.Show(-1, "pulling image %s", ref)
 		before := id(ref)
-		err := e.Pull(ctx, ref, answerTimeout)
+		err := e.Pull(ctx, ref, engine.AnswerTimeout)
 		if ctx.Err() != nil {
 			return list, ctx.Err()
 		}

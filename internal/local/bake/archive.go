@@ -2,6 +2,7 @@ package bake
 
 import (
 	"archive/tar"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,6 +29,8 @@ type FlatImage struct {
 	Ref    string
 	Config v1.Config
 	Layer  Layer
+	// Architecture is that of this machine if it is empty.
+	Architecture string
 }
 
 // Save writes an archive of the engine's images. The file appears only when it is complete.
@@ -60,7 +63,8 @@ func WriteArchive(file string, images []FlatImage) error {
 func (f FlatImage) image() (v1.Image, error) {
 	created := v1.Time{Time: FixedTime}
 	base, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{
-		Created: created, Architecture: runtime.GOARCH, OS: "linux", Config: f.Config, RootFS: v1.RootFS{Type: "layers"},
+		Created: created, Architecture: cmp.Or(f.Architecture, runtime.GOARCH), OS: "linux",
+		Config: f.Config, RootFS: v1.RootFS{Type: "layers"},
 	})
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ set -euo pipefail
 store=/var/lib/containerd
 snapshots=io.containerd.snapshotter.v1.overlayfs/snapshots
 layers=/opt/pawskind/layers
+platform=linux/$(dpkg --print-architecture)
 
 # Unpacking needs overlayfs, which does not work on top of the container's own overlay. Use the
 # volume.
@@ -21,14 +22,16 @@ until ctr version >/dev/null 2>&1; do
   sleep 0.05
 done
 for archive in /bake/images/*.tar; do
-  ctr --namespace k8s.io images import --local --discard-unpacked-layers \
+  ctr --namespace k8s.io images import --local --discard-unpacked-layers --platform "$platform" \
     --label io.cri-containerd.pinned=pinned "$archive" >/bake/import.log 2>&1 || {
     tail -n 3 /bake/import.log >&2
     exit 1
   }
 done
-# Delete the compressed layers now. Otherwise containerd deletes them later.
-ctr --namespace k8s.io content prune references >/dev/null
+# Collect the archived layers of the unpacked images now. The layers of other images must stay: kind's own node image
+# has those of Kubernetes only as archives.
+ctr --namespace k8s.io leases create --id collect >/dev/null
+ctr --namespace k8s.io leases delete --sync collect >/dev/null
 kill "$daemon"
 wait "$daemon" || true
 

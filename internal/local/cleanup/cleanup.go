@@ -49,7 +49,7 @@ func Find(ctx context.Context, w *workspace.Workspace) ([]Item, error) {
 	}{
 		{"images", f.images}, {"unfinished builds", f.builds}, {"images in nodes", f.nodes}, {"volumes", f.volumes},
 		{"pipeline runs", f.runs}, {"data", f.data}, {"cache", f.cache},
-		{"unfinished backups", f.leftovers},
+		{"unfinished backups", f.leftovers}, {"data of deleted projects", f.abandoned},
 	} {
 		found, err := part.find(ctx)
 		if err != nil {
@@ -63,7 +63,7 @@ func Find(ctx context.Context, w *workspace.Workspace) ([]Item, error) {
 // Free returns the free room on the disk of the project's data, or on that of the engine if it is less.
 func Free(ctx context.Context, w *workspace.Workspace) (bytes int64) {
 	e, _ := w.Engine(ctx)
-	for i, disk := range preflight.Disks(w.Config, e) {
+	for i, disk := range preflight.Disks(ctx, w.Config, e) {
 		if free := int64(disk.Free); i == 0 || free < bytes {
 			bytes = free
 		}

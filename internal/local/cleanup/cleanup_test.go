@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"testing"
 	"time"
 
@@ -52,7 +51,8 @@ func TestSizes_LeavesFilesOfTheStoreOut(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the script runs in a container, with GNU tools")
 	}
-	out, err := exec.Command("bash", "-c", strings.Replace(sizes, "/data", folder, 1)).Output()
+	t.Chdir(folder)
+	out, err := exec.Command("bash", "-c", sizes).Output()
 	require.NoError(t, err)
 	require.NotContains(t, string(out), ".gitignore")
 	require.Len(t, dataItems(string(out), "shop"), 5)

@@ -1,7 +1,6 @@
 package cleanup
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +33,22 @@ func (f Finder) volumes(ctx context.Context) ([]Item, error) {
 	}}, nil
 }
 
+// abandoned finds the volumes with the data of projects whose folders are gone. They stay, because a project that was
+// moved still uses its volume.
+func (f Finder) abandoned(ctx context.Context) ([]Item, error) {
+	volumes, err := datadir.FindAbandoned(ctx, f.engine)
+	var items []Item
+	for _, v := range volumes {
+		if place, _ := datadir.Open(ctx, f.engine, f.Config.DataDir); place.Volume != v.Volume {
+			items = append(items, Item{
+				Owner: "data", What: "data of " + v.Folder + ", which was deleted or moved",
+				Command: f.engine.Kind + " volume rm " + v.Volume,
+			})
+		}
+	}
+	return items, err
+}
+
 // runs finds the runs of the local pipeline that are older than the time for which they are kept.
 func (f Finder) runs(context.Context) ([]Item, error) {
 	retention, err := artifacts.Retention(os.Getenv(artifacts.RetentionVariable))
@@ -60,8 +75,7 @@ func (f Finder) runs(context.Context) ([]Item, error) {
 }
 
 // sizes prints the size of each folder of data and of each snapshot.
-const sizes = `cd /data
-du --summarize --block-size=1 -- */pawskind-logs */pawskind-metrics * \
+const sizes = `du --summarize --block-size=1 -- */pawskind-logs */pawskind-metrics * \
 	.snapshots/*/* .snapshots/*/.saving .snapshots/*/.backup 2>/dev/null
 true` // some of the patterns can match nothing
 
@@ -71,18 +85,16 @@ func (f Finder) data(ctx context.Context) ([]Item, error) {
 	if _, err := os.Stat(f.Config.DataDir); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	image := datadir.ImageWithShell(ctx, f.engine)
-	if image == "" {
-		return nil, errors.New("no local image can read it. Run pawskind up")
+	place, err := datadir.Open(ctx, f.engine, f.Config.DataDir)
+	if err != nil {
+		return nil, err
 	}
-	var out bytes.Buffer
-	err := f.engine.Stream(ctx, nil, &out, "run", "--rm", "--pull=never", "--network=none", "--user=0",
-		"--security-opt=label=disable", "--volume="+f.Config.DataDir+":/data:ro", "--entrypoint=bash", image, "-c", sizes)
-	items := dataItems(out.String(), f.Config.Name)
+	out, err := place.Run(ctx, sizes)
+	items := dataItems(out, f.Config.Name)
 	for i, item := range items {
 		if item.Removable {
 			items[i].remove = func(ctx context.Context) error {
-				return datadir.Delete(ctx, f.engine, image, filepath.Join(f.Config.DataDir, item.path))
+				return place.Delete(ctx, filepath.Join(f.Config.DataDir, item.path))
 			}
 		}
 	}

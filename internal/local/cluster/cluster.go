@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 	kind "sigs.k8s.io/kind/pkg/cluster"
-	"sigs.k8s.io/kind/pkg/exec"
 	"sigs.k8s.io/kind/pkg/log"
 
 	"github.com/paws360/pawskind/internal/local/engine"
@@ -104,20 +103,6 @@ func plainState(state string) string {
 	return word
 }
 
-// Volumes returns the host folder with the cluster's volumes, as the engine reports it. It is empty
-// if there are no nodes.
-func (c *Cluster) Volumes(ctx context.Context, nodes []Node) (string, error) {
-	if len(nodes) == 0 {
-		return "", nil
-	}
-	out, err := c.engine.Output(ctx, "inspect", "--format",
-		`{{range .Mounts}}{{if eq .Destination "`+DataPath+`"}}{{.Source}}{{end}}{{end}}`, nodes[0].Name)
-	if err != nil {
-		return "", fmt.Errorf("find the volumes of cluster %s: %w", c.Name, err)
-	}
-	return strings.TrimSpace(string(out)), nil
-}
-
 // StateOf returns the state of the cluster as a whole.
 func StateOf(nodes []Node) string {
 	if len(nodes) == 0 {
@@ -155,6 +140,7 @@ func (c *Cluster) Create(ctx context.Context, config Config) error {
 		return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
 	}
 	config.stores = c.imageStores(ctx, config.Nodes, config.Image)
+	c.hold(ctx, config)
 	done := make(chan error, 1)
 	go func() {
 		defer remove()
@@ -169,6 +155,9 @@ func (c *Cluster) Create(ctx context.Context, config Config) error {
 	case err := <-done:
 		if err != nil {
 			return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
+		}
+		for i := range config.Nodes {
+			c.liftTaskLimit(ctx, nodeName(c.Name, i))
 		}
 		if err := c.Export(); err != nil {
 			return problem.New(problem.APIUnreachable, "the context of %s cannot be written", c.Name).Because(err)
@@ -213,8 +202,17 @@ func (c *Cluster) Start(ctx context.Context, nodes []Node) error {
 		if err := c.engine.Run(ctx, verb, n.Name); err != nil {
 			return problem.New(problem.ClusterNotStarted, "node %s does not %s", n.Name, verb).Because(err)
 		}
+		c.liftTaskLimit(ctx, n.Name)
 	}
 	return nil
+}
+
+// liftTaskLimit lifts Podman's default limit of 2048 threads for a whole node, which a few JVMs exceed. Podman 4
+// forgets the change when the node stops, and its first versions cannot make it.
+func (c *Cluster) liftTaskLimit(ctx context.Context, node string) {
+	if c.engine.Kind == "podman" {
+		_ = c.engine.Run(ctx, "update", "--pids-limit=-1", node)
+	}
 }
 
 // Pause pauses the running nodes. Start resumes them.
@@ -317,6 +315,7 @@ func (c *Cluster) Delete(ctx context.Context) error {
 	if err := c.kind.Delete(c.Name, ""); err != nil {
 		return problem.New(problem.ClusterNotDeleted, "cluster %s cannot be deleted", c.Name).Because(err)
 	}
+	_ = c.engine.Remove(ctx, c.holder()) // there is none without a volume
 	return nil
 }
 
@@ -347,14 +346,4 @@ func (c *Cluster) PublishedAPI() (string, error) {
 		return "", errors.New("the node has no kubeconfig yet")
 	}
 	return content, nil
-}
-
-// LastOutput returns the last line that kind's failed command printed.
-func LastOutput(err error) string {
-	failed := exec.RunErrorForError(err)
-	if failed == nil {
-		return ""
-	}
-	lines := strings.Split(strings.TrimSpace(string(failed.Output)), "\n")
-	return strings.TrimSpace(lines[len(lines)-1])
 }

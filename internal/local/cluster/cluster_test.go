@@ -67,7 +67,7 @@ func TestKind_AuditLogIsOptional(t *testing.T) {
 		k.Nodes[0].ExtraMounts,
 		v1alpha4.Mount{HostPath: "/home/me/policy.yaml", ContainerPath: "/etc/kubernetes/audit/policy.yaml", Readonly: true},
 	)
-	require.Len(t, k.Nodes[1].ExtraMounts, 1, "the API server runs on the first node")
+	require.Len(t, k.Nodes[1].ExtraMounts, len(c.dataMounts()), "the API server runs on the first node")
 }
 
 func TestNodes(t *testing.T) {

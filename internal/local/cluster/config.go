@@ -51,6 +51,8 @@ type Config struct {
 	Image string
 	// DataDir is the host folder of the volumes, which is mounted into every node.
 	DataDir string
+	// DataVolume is the engine's volume that has the data instead, if it has a name.
+	DataVolume Volume
 	// Mounts are further folders of the host.
 	Mounts []Mount
 	// Bind is the host address of the published ports.
@@ -154,7 +156,7 @@ func (c Config) Kind() *v1alpha4.Cluster {
 	for i := range c.Nodes {
 		node := v1alpha4.Node{
 			Role: v1alpha4.WorkerRole, Image: c.Image,
-			ExtraMounts: []v1alpha4.Mount{{HostPath: c.DataDir, ContainerPath: DataPath}},
+			ExtraMounts: c.dataMounts(),
 		}
 		for _, m := range c.Mounts {
 			node.ExtraMounts = append(node.ExtraMounts, v1alpha4.Mount{HostPath: m.Host, ContainerPath: m.Node})

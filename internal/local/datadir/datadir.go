@@ -1,9 +1,11 @@
-// Package datadir is the folder with the data of a cluster's databases.
+// Package datadir is the data of a project's clusters: in a folder of the project, or in a volume of the container
+// engine.
 package datadir
 
 import (
 	"cmp"
 	"context"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,25 +15,28 @@ import (
 	"github.com/paws360/pawskind/internal/problem"
 )
 
-// HasData reports whether any member has written to its volume.
+// HasData reports whether any member has written to its volume. For data in a volume of the engine, that is assumed
+// once an environment has started.
 func HasData(folder string) bool {
-	found, _ := filepath.Glob(filepath.Join(folder, "*", "data-*", "*"))
+	pattern := "*/data-*/*"
+	if InVolume(filepath.Dir(folder)) {
+		pattern = "*/shape.json"
+	}
+	found, _ := fs.Glob(os.DirFS(folder), pattern)
 	return len(found) > 0
 }
 
 // Delete deletes a folder. Its files belong to the users of the containers. If this user may not
 // delete them, a container does.
-func Delete(ctx context.Context, e *engine.Engine, image, folder string) error {
+func Delete(ctx context.Context, e *engine.Engine, folder string) error {
 	err := os.RemoveAll(folder)
 	if err == nil {
 		return nil
 	}
-	if image == "" {
-		image = ImageWithShell(ctx, e)
-	}
-	if image != "" {
-		_ = e.Run(ctx, "run", "--rm", "--pull=never", "--network=none", "--user", "0", "--volume", folder+":/data",
-			"--entrypoint", "find", image, "/data", "-mindepth", "1", "-delete")
+	if image := ImageWithShell(ctx, e); image != "" {
+		_, _ = e.Shell(ctx, engine.Script{
+			Image: image, Options: []string{"--volume=" + folder + ":/data"}, Text: "find /data -mindepth 1 -delete",
+		})
 		if err = os.RemoveAll(folder); err == nil {
 			return nil
 		}

@@ -4,14 +4,12 @@ package engine
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"runtime"
-	"slices"
 	"strings"
 	"syscall"
 )
@@ -33,6 +31,12 @@ type Engine struct {
 	Rootless bool `json:"-"`
 	// InMachine is set if the engine runs in a virtual machine on this one.
 	InMachine bool `json:"-"`
+	// Architecture is that of the containers, in Go's words: amd64 or arm64.
+	Architecture string `json:"-"`
+	// Storage is the storage driver, such as overlay2 or zfs.
+	Storage string `json:"-"`
+	// Undelegated are the cgroup controllers that kind needs and an engine without root cannot use.
+	Undelegated []string `json:"-"`
 }
 
 // ErrNone means that neither engine is installed.
@@ -60,64 +64,6 @@ func Detect(ctx context.Context, provider string) (*Engine, error) {
 		return nil, ErrNone
 	}
 	return nil, errors.Join(reasons...)
-}
-
-func inspect(ctx context.Context, kind string) (*Engine, error) {
-	e := &Engine{Kind: kind, InMachine: runtime.GOOS != "linux"}
-	out, err := e.Output(ctx, "info", "--format", "{{json .}}")
-	if err != nil {
-		return nil, err
-	}
-	if kind == "podman" {
-		return e, e.readPodman(out)
-	}
-	return e, e.readDocker(out)
-}
-
-func (e *Engine) readDocker(info []byte) error {
-	var d struct {
-		ServerVersion, DockerRootDir, CgroupVersion, OperatingSystem string
-
-		NCPU         int
-		MemTotal     int64
-		ServerErrors []string
-		// SecurityOptions has texts such as name=seccomp,profile=default.
-		SecurityOptions []string
-	}
-	if err := json.Unmarshal(info, &d); err != nil {
-		return fmt.Errorf("read docker info: %w", err)
-	}
-	if d.ServerVersion == "" {
-		return fmt.Errorf("docker: %s", strings.Join(d.ServerErrors, "; "))
-	}
-	e.Version, e.Root, e.CgroupVersion = d.ServerVersion, d.DockerRootDir, d.CgroupVersion
-	e.CPUs, e.MemoryBytes = d.NCPU, d.MemTotal
-	e.Rootless = slices.Contains(d.SecurityOptions, "name=rootless")
-	e.InMachine = e.InMachine || d.OperatingSystem == "Docker Desktop" // also in WSL2
-	return nil
-}
-
-func (e *Engine) readPodman(info []byte) error {
-	var p struct {
-		Host struct {
-			CPUs          int    `json:"cpus"`
-			MemTotal      int64  `json:"memTotal"`
-			CgroupVersion string `json:"cgroupVersion"`
-			Security      struct {
-				Rootless bool `json:"rootless"`
-			} `json:"security"`
-		} `json:"host"`
-		Store struct {
-			GraphRoot string `json:"graphRoot"`
-		} `json:"store"`
-		Version struct{ Version string } `json:"version"`
-	}
-	if err := json.Unmarshal(info, &p); err != nil {
-		return fmt.Errorf("read podman info: %w", err)
-	}
-	e.Version, e.Root, e.CPUs, e.MemoryBytes = p.Version.Version, p.Store.GraphRoot, p.Host.CPUs, p.Host.MemTotal
-	e.CgroupVersion, e.Rootless = strings.TrimPrefix(p.Host.CgroupVersion, "v"), p.Host.Security.Rootless
-	return nil
 }
 
 // ChecksHealth reports whether the engine runs containers' health checks. Podman needs systemd for
@@ -208,14 +154,6 @@ func (e *Engine) saveArguments(refs []string) []string {
 // HasImage reports whether the engine has the image.
 func (e *Engine) HasImage(ctx context.Context, ref string) bool {
 	return e.Run(ctx, "image", "inspect", ref) == nil
-}
-
-// Provide pulls the image if the engine does not have it.
-func (e *Engine) Provide(ctx context.Context, ref string) error {
-	if e.HasImage(ctx, ref) {
-		return nil
-	}
-	return e.Run(ctx, "pull", "--quiet", ref)
 }
 
 // errorLine returns the most useful line of an error output: the daemon's answer, or else the last

@@ -25,7 +25,7 @@ func TestReadDocker(t *testing.T) {
 	require.NoError(t, e.readDocker(recorded(t, "docker.json")))
 	require.Equal(t, &Engine{
 		Kind: "docker", Version: "20.10.24+dfsg1", Root: "/var/lib/docker",
-		CPUs: 2, MemoryBytes: 25276502016, CgroupVersion: "1",
+		CPUs: 2, MemoryBytes: 25276502016, CgroupVersion: "1", Architecture: "amd64", Storage: "overlay2",
 	}, e)
 }
 
@@ -34,7 +34,7 @@ func TestReadPodman(t *testing.T) {
 	require.NoError(t, e.readPodman(recorded(t, "podman.json")))
 	require.Equal(t, &Engine{
 		Kind: "podman", Version: "4.3.1", Root: "/var/lib/containers/storage",
-		CPUs: 2, MemoryBytes: 25276502016, CgroupVersion: "1",
+		CPUs: 2, MemoryBytes: 25276502016, CgroupVersion: "1", Architecture: "amd64", Storage: "overlay",
 	}, e)
 }
 

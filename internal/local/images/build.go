@@ -11,7 +11,6 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/local/engine"
@@ -26,8 +25,6 @@ type Builder struct {
 	// Root is the folder of the checkout.
 	Root     string
 	Progress *progress.Progress
-
-	unreachable bool // a registry did not answer; the other images are built
 }
 
 // Status describes an image in the engine.
@@ -51,7 +48,9 @@ func (b *Builder) Ensure(ctx context.Context, names []string, force bool) (map[s
 		return nil, err
 	}
 	if !force {
-		missing = slices.DeleteFunc(missing, func(i Image) bool { return b.pull(ctx, i, refs[i.Name]) })
+		if missing, err = b.pullPublished(ctx, missing, refs); err != nil {
+			return nil, err
+		}
 	}
 	tasks := map[string]*progress.Task{}
 	for _, image := range missing {
@@ -118,7 +117,8 @@ func (b *Builder) build(ctx context.Context, image Image, ref string, force bool
 	defer task.End()
 	task.Advance(0, "building image %s", image.Name)
 	if image.Suite != "" {
-		if err := noregistry.Debian(ctx, b.Engine, b.Root, image.Suite); err != nil {
+		base := noregistry.Debian{Engine: b.Engine, Progress: b.Progress, Suite: image.Suite}
+		if err := base.Provide(ctx); err != nil {
 			return err
 		}
 	}
@@ -164,10 +164,9 @@ func (b *Builder) command(ctx context.Context, image Image, ref string, force bo
 	// Without --force-rm, the container of a failed step would stay.
 	args := []string{"build", "--force-rm", "-t", ref}
 	env := append(os.Environ(), "DOCKER_BUILDKIT=0")
-	if image.BuildKit && b.Engine.Kind == "docker" {
-		// Only the builder of the engine itself sees local images.
-		args = []string{"buildx", "build", "--builder=default", "--load", "--progress=plain", "-t", ref}
-		env = append(env, "BUILDX_NO_DEFAULT_ATTESTATIONS=1")
+	if builder := b.Engine.Buildx(ctx); builder != "" {
+		args = []string{"buildx", "build", "--builder=" + builder, "--load", "--progress=plain", "-t", ref}
+		env = append(os.Environ(), "BUILDX_NO_DEFAULT_ATTESTATIONS=1")
 	}
 	if force {
 		args = append(args, "--no-cache")
@@ -215,74 +214,4 @@ func (b *Builder) List(ctx context.Context) ([]Status, error) {
 		list = append(list, s)
 	}
 	return list, nil
-}
-
-// Provide builds the named image if it is missing, loads it into the nodes, and returns its
-// reference.
-func (b *Builder) Provide(ctx context.Context, name string, nodes []string) (string, error) {
-	refs, err := b.Ensure(ctx, []string{name}, false)
-	if err != nil {
-		return "", err
-	}
-	return refs[name], b.Load(ctx, nodes, []string{refs[name]})
-}
-
-// Load copies images from the engine to the running nodes of a cluster. It skips images that a node
-// has.
-func (b *Builder) Load(ctx context.Context, nodes, refs []string) error {
-	for _, node := range nodes {
-		missing := b.missingInNode(ctx, node, refs)
-		if len(missing) == 0 {
-			continue
-		}
-		b.Progress.Show(-1, "loading %d images into %s", len(missing), node)
-		if err := b.load(ctx, node, missing); err != nil {
-			return fmt.Errorf("load images into %s: %w", node, err)
-		}
-	}
-	return nil
-}
-
-// Replace loads an image into nodes that have another one of this name. The old one keeps the name until the new
-// one is complete.
-func (b *Builder) Replace(ctx context.Context, nodes []string, ref string) error {
-	for _, node := range nodes {
-		b.Progress.Show(-1, "loading an image into %s", node)
-		if err := b.load(ctx, node, []string{ref}); err != nil {
-			return fmt.Errorf("load %s into %s: %w", ref, node, err)
-		}
-	}
-	return nil
-}
-
-func (b *Builder) missingInNode(ctx context.Context, node string, refs []string) []string {
-	out, err := b.Engine.Output(ctx, "exec", node, "ctr", "--namespace=k8s.io", "images", "ls", "-q")
-	if err != nil {
-		return refs
-	}
-	var missing []string
-	for _, ref := range refs {
-		if !strings.Contains(string(out), ref+"\n") {
-			missing = append(missing, ref)
-		}
-	}
-	return missing
-}
-
-func (b *Builder) load(ctx context.Context, node string, refs []string) error {
-	whole := slices.DeleteFunc(slices.Clone(refs), func(ref string) bool { return b.loadNewLayers(ctx, node, ref) })
-	if len(whole) == 0 {
-		return nil
-	}
-	reader, writer := io.Pipe()
-	go func() {
-		writer.CloseWithError(b.Engine.Save(ctx, writer, whole...))
-	}()
-	return b.importImages(ctx, node, reader)
-}
-
-func (b *Builder) importImages(ctx context.Context, node string, archive io.Reader) error {
-	// Without --local, the images take twice as long, through containerd's transfer service.
-	return b.Engine.Stream(ctx, archive, nil, "exec", "-i", node,
-		"ctr", "--namespace=k8s.io", "images", "import", "--local", "--all-platforms", "--digests", "-")
 }

@@ -34,8 +34,6 @@ type Image struct {
 	Files map[string][]byte
 	// Program is a Go package that is compiled with the versions in program.mod, and added to the context as program.
 	Program string
-	// BuildKit builds with docker buildx. If false, the classic builder is used, which every engine has.
-	BuildKit bool
 	// Takes is the duration of a first build on a machine with two cores.
 	Takes time.Duration
 	// Rare images are built only for environments that need them.

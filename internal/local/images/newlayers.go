@@ -22,8 +22,8 @@ import (
 // loadNewLayers loads an image into a node without the layers that the node has from other images. It reports false if
 // that is not possible or not worth it: the node has less than half of the image, or the engine's archive is not as
 // expected.
-func (b *Builder) loadNewLayers(ctx context.Context, node, ref string) bool {
-	known := b.knownLayers(ctx, node, ref)
+func (b *Builder) loadNewLayers(ctx context.Context, to destination, ref string) bool {
+	known := b.knownLayers(ctx, to.content, ref)
 	if len(known) == 0 {
 		return false
 	}
@@ -40,17 +40,15 @@ func (b *Builder) loadNewLayers(ctx context.Context, node, ref string) bool {
 	if err != nil {
 		return false
 	}
-	reader, writer := io.Pipe()
-	go func() { writer.CloseWithError(writeNewLayers(writer, file.Name(), name.String(), known)) }()
-	err = b.importImages(ctx, node, reader)
-	_ = reader.Close() // ends the writer if the import has ended early
-	return err == nil
+	return b.importImages(ctx, to, func(out io.Writer) error {
+		return writeNewLayers(out, file.Name(), name.String(), known)
+	}) == nil
 }
 
 // knownLayers returns the digests of an image's layers that a node has, if they are at least half of the image. A
 // smaller part costs more time than it saves, because an archive that is read twice cannot be loaded while it is
 // written.
-func (b *Builder) knownLayers(ctx context.Context, node, ref string) []string {
+func (b *Builder) knownLayers(ctx context.Context, sizes map[string]int64, ref string) []string {
 	var image struct {
 		Size   int64
 		RootFS struct{ Layers []string }
@@ -59,11 +57,6 @@ func (b *Builder) knownLayers(ctx context.Context, node, ref string) []string {
 	if err != nil || json.Unmarshal(out, &image) != nil {
 		return nil
 	}
-	out, err = b.Engine.Output(ctx, "exec", node, "ctr", "--namespace=k8s.io", "content", "ls")
-	if err != nil {
-		return nil
-	}
-	sizes := contentSizes(string(out))
 	known := slices.DeleteFunc(image.RootFS.Layers, func(layer string) bool { return sizes[layer] == 0 })
 	var bytes int64
 	for _, layer := range known {

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/noregistry"
 )
 
 // publishedFile lists the published images of a release, in the format of 'pawskind images push -o json'. Checkouts do
@@ -47,17 +46,34 @@ func published(root string) (map[string]string, error) {
 	return refs, nil
 }
 
-// pull pulls a published image and gives it its reference here. It reports false if there is none or if the registry
-// fails, because then the image can still be built.
-func (b *Builder) pull(ctx context.Context, image Image, ref string) bool {
-	refs, err := published(b.Root)
-	if err != nil || refs[ref] == "" || b.unreachable || noregistry.Offline() {
-		return false
+// pullPublished pulls those of the missing images that are published, and gives them their references here. It returns
+// the images that have to be built: the others, and all if the registry does not answer.
+func (b *Builder) pullPublished(ctx context.Context, missing []Image, refs map[string]string) ([]Image, error) {
+	sources, err := published(b.Root)
+	if err != nil {
+		return nil, err
 	}
-	task := b.Progress.Expect(image.Takes)
-	defer task.End()
-	task.Advance(0, "pulling image %s", image.Name)
-	err = noregistry.Pull(ctx, b.Engine, refs[ref])
-	b.unreachable = errors.Is(err, engine.ErrNoAnswer)
-	return err == nil && b.Engine.Run(ctx, "tag", refs[ref], ref) == nil
+	var rest []Image
+	for i, image := range missing {
+		source := sources[refs[image.Name]]
+		if source == "" {
+			rest = append(rest, image)
+			continue
+		}
+		task := b.Progress.Expect(image.Takes)
+		task.Advance(0, "pulling image %s", image.Name)
+		err := b.Engine.PullIfOnline(ctx, source, engine.AnswerTimeout)
+		task.End()
+		if errors.Is(err, engine.ErrNoAnswer) {
+			b.Progress.Note("The registry of pawskind's images does not answer, so they are built here.")
+			return append(rest, missing[i:]...), nil
+		}
+		if err == nil {
+			err = b.Engine.Run(ctx, "tag", source, refs[image.Name])
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return rest, nil
 }

@@ -187,11 +187,11 @@ func (claim Claim) volume() *corev1.PersistentVolume {
 	}
 }
 
-// dataMark is the name of a file in every data folder that pawskind created.
-const dataMark = ".pawskind"
+// DataMark is the name of a file in every data folder that pawskind created.
+const DataMark = ".pawskind"
 
 // createDataFolder creates a cluster's data folder, which other users cannot enter. It adds
-// dataMark if the folder contains only data of pawskind.
+// DataMark if the folder contains only data of pawskind.
 func createDataFolder(root string) error {
 	if err := os.MkdirAll(root, 0o700); err != nil {
 		return err
@@ -204,14 +204,14 @@ func createDataFolder(root string) error {
 		return err
 	}
 	return os.WriteFile(
-		filepath.Join(root, dataMark),
+		filepath.Join(root, DataMark),
 		[]byte("pawskind created this folder. 'pawskind reset' deletes it.\n"),
 		0o600,
 	)
 }
 
 // CheckData returns an error if the folder exists and was not created by pawskind. It recognizes
-// the folder by dataMark, or by the shape files of older versions.
+// the folder by DataMark, or by the shape files of older versions.
 func CheckData(root string) error {
 	entries, err := os.ReadDir(root)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -220,7 +220,7 @@ func CheckData(root string) error {
 	if err != nil {
 		return problem.New(problem.FileFailed, "cannot read %s", root).Because(err)
 	}
-	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == dataMark }) {
+	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == DataMark }) {
 		return nil
 	}
 	for _, e := range entries {
@@ -251,6 +251,17 @@ func Folders(root string, claims []Claim) error {
 		}
 	}
 	return nil
+}
+
+// NodeFolders returns the paths in the nodes of the folders that Folders creates.
+func NodeFolders(claims []Claim) []string {
+	var folders []string
+	for _, claim := range claims {
+		if claim.path == "" {
+			folders = append(folders, claim.folder())
+		}
+	}
+	return folders
 }
 
 // Provision creates the volumes of the claims in advance, which avoids the provisioner's helper pod

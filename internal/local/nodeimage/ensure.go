@@ -2,8 +2,13 @@
 package nodeimage
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"os"
+	"strings"
+	"time"
 
 	"sigs.k8s.io/kind/pkg/apis/config/defaults"
 
@@ -24,37 +29,41 @@ type Options struct {
 	Progress *progress.Progress
 }
 
-// Ensure returns the name of a node image that the engine has. It prefers kind's own image. If that cannot be pulled,
-// it builds one.
+// Ensure returns the name of a node image that the engine has. It prefers kind's own image, and builds one only if no
+// registry answers.
 func Ensure(ctx context.Context, o Options) (string, error) {
-	if o.Image == "" {
-		o.Image = os.Getenv("PAWSKIND_NODE_IMAGE")
-	}
-	if o.Image != "" {
-		return o.Image, nil
+	if named := cmp.Or(o.Image, os.Getenv("PAWSKIND_NODE_IMAGE")); named != "" {
+		return named, o.provide(ctx, named, engine.AnswerTimeout)
 	}
 	built, err := noregistry.NodeImage(noregistry.Build{Engine: o.Engine, Root: o.Root, Progress: o.Progress})
 	if err != nil {
 		return "", err
 	}
-	if !o.Build {
-		for _, ref := range []string{defaults.Image, built.Ref} {
-			if ref != "" && o.Engine.HasImage(ctx, ref) {
-				return ref, nil
-			}
-		}
-		if o.pull(ctx) {
-			return defaults.Image, nil
-		}
+	if o.Build {
+		return built.Ref, built.Provide(ctx, true)
 	}
-	return built.Ref, built.Provide(ctx, o.Build)
+	if built.Ref != "" && o.Engine.HasImage(ctx, built.Ref) { // a registry may answer again
+		if o.provide(ctx, defaults.Image, engine.ProbeTimeout) != nil {
+			return built.Ref, ctx.Err()
+		}
+		return defaults.Image, nil
+	}
+	unreachable := o.provide(ctx, defaults.Image, engine.AnswerTimeout)
+	if !errors.Is(unreachable, engine.ErrNoAnswer) {
+		return defaults.Image, unreachable
+	}
+	if err := built.Provide(ctx, false); err != nil {
+		return "", fmt.Errorf("%w; %w", unreachable, err)
+	}
+	return built.Ref, nil
 }
 
-// pull pulls kind's own image.
-func (o Options) pull(ctx context.Context) bool {
-	if noregistry.Offline() {
-		return false
+// provide pulls an image that the engine does not have.
+func (o Options) provide(ctx context.Context, ref string, timeout time.Duration) error {
+	if o.Engine.HasImage(ctx, ref) {
+		return nil
 	}
-	o.Progress.Show(-1, "pulling %s", defaults.Image)
-	return noregistry.Pull(ctx, o.Engine, defaults.Image) == nil
+	name, _, _ := strings.Cut(ref, "@")
+	o.Progress.Show(-1, "pulling image %s", name)
+	return o.Engine.PullIfOnline(ctx, ref, timeout)
 }

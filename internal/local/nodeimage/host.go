@@ -4,6 +4,8 @@ import (
 	"os"
 	"strconv"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 // Host describes limits of the host that the nodes' configuration must take into account.
@@ -15,13 +17,11 @@ type Host struct {
 	NoSysResource bool
 }
 
-// DetectHost inspects this host. If the engine runs in a virtual machine, there is nothing to
-// detect and no limit to work around.
-func DetectHost() Host {
-	var h Host
-	if _, err := os.Stat("/sys/fs/cgroup"); err == nil {
-		_, err := os.Stat("/sys/fs/cgroup/cgroup.controllers")
-		h.CgroupV1 = os.IsNotExist(err)
+// DetectHost returns the limits of the machine on which an engine runs its containers.
+func DetectHost(e *engine.Engine) Host {
+	h := Host{CgroupV1: e.CgroupVersion == "1"}
+	if e.InMachine {
+		return h
 	}
 	if status, err := os.ReadFile("/proc/self/status"); err == nil {
 		h.NoSysResource = lacksSysResource(string(status))
@@ -43,8 +43,8 @@ func lacksSysResource(status string) bool {
 
 // KindPatches returns patches for kind's configuration: those that this host needs, and those that
 // make every cluster faster.
-func KindPatches() (kubeadmPatches, containerdPatches []string) {
-	return DetectHost().KindPatches()
+func KindPatches(e *engine.Engine) (kubeadmPatches, containerdPatches []string) {
+	return DetectHost(e).KindPatches()
 }
 
 // KindPatches returns the patches for the given host.

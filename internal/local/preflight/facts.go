@@ -3,6 +3,7 @@ package preflight
 import (
 	"context"
 	"errors"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -21,7 +23,7 @@ import (
 func Gather(ctx context.Context, c *project.Config, e *engine.Engine, engineErr error, ours bool) Facts {
 	f := Facts{Engine: e, Profile: c.Profile, Nodes: c.Nodes, Now: time.Now()}
 	f.EngineState, f.EngineMessage = StateOf(engineErr)
-	f.Disks = Disks(c, e)
+	f.Disks = Disks(ctx, c, e)
 	f.Ports = requiredPorts(c)
 	if !ours {
 		for i := range f.Ports {
@@ -30,23 +32,43 @@ func Gather(ctx context.Context, c *project.Config, e *engine.Engine, engineErr 
 	}
 	f.InotifyInstances = kernelNumber("/proc/sys/fs/inotify/max_user_instances")
 	f.InotifyWatches = kernelNumber("/proc/sys/fs/inotify/max_user_watches")
+	f.FirstOpenPort = kernelNumber("/proc/sys/net/ipv4/ip_unprivileged_port_start")
 	f.Latest = latest(c)
+	f.ProjectSystem = datadir.UnfitSystem(c.Root)
+	if c.DataIn == project.DataInFolder && datadir.IsEmpty(c.DataDir) {
+		f.DataSystem = datadir.UnfitSystem(c.DataDir)
+	}
 	return f
 }
 
 // Disks returns the disks of the project's data and of the engine, which can be nil.
-func Disks(c *project.Config, e *engine.Engine) []Disk {
-	folders := []string{c.DataDir}
-	if e != nil {
-		folders = append(folders, e.Root)
-	}
+func Disks(ctx context.Context, c *project.Config, e *engine.Engine) []Disk {
 	var disks []Disk
-	for _, folder := range folders {
-		if d, ok := disk(folder); ok {
+	add := func(d Disk, found bool) {
+		if found {
 			disks = append(disks, d)
 		}
 	}
+	add(disk(c.DataDir))
+	switch {
+	case e == nil:
+	case e.InMachine:
+		add(machineDisk(ctx, e))
+	default:
+		add(disk(e.Root))
+	}
 	return disks
+}
+
+// machineDisk measures the disk of an engine's virtual machine in a container. It needs one of pawskind's images.
+func machineDisk(ctx context.Context, e *engine.Engine) (Disk, bool) {
+	image := datadir.ImageWithShell(ctx, e)
+	if image == "" {
+		return Disk{}, false
+	}
+	out, err := e.Shell(ctx, engine.Script{Image: image, Text: "df --block-size=1 --output=avail / | tail -n 1"})
+	free, invalid := strconv.ParseUint(strings.TrimSpace(out), 10, 64)
+	return Disk{Path: "the virtual machine of " + e.Kind, Free: free, Device: math.MaxUint64}, err == nil && invalid == nil
 }
 
 // CheckPorts returns the problems of some host ports of the project.
@@ -101,8 +123,7 @@ func requiredPorts(c *project.Config) []Port {
 	return ports
 }
 
-// disk returns the free space at a folder, or at its nearest existing parent. The root folder of an
-// engine in a virtual machine does not exist on this host.
+// disk returns the free space at a folder, or at its nearest existing parent.
 func disk(folder string) (Disk, bool) {
 	for folder != "" {
 		var fs syscall.Statfs_t

@@ -12,25 +12,42 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 // checkPort tests whether the port is free, and finds the process that uses it.
 func checkPort(ctx context.Context, e *engine.Engine, bind string, p *Port) {
-	listener, err := net.Listen("tcp", net.JoinHostPort(bind, strconv.Itoa(p.Number)))
-	if err == nil {
-		_ = listener.Close()
+	if !inUse(ctx, bind, p.Number) {
 		return
-	}
-	if !errors.Is(err, syscall.EADDRINUSE) {
-		return // for example a privileged port, which the engine may open
 	}
 	p.InUse = true
 	p.Holder.Container = publisher(ctx, e, p.Number)
 	if p.Holder.Container == "" {
 		p.Holder = process(ctx, p.Number)
 	}
+}
+
+// inUse reports whether a program has a port. Listening alone does not show that: macOS lets one address listen beside
+// all addresses, and only root may listen on a low port.
+func inUse(ctx context.Context, bind string, port int) bool {
+	address := net.JoinHostPort(bind, strconv.Itoa(port))
+	listener, err := net.Listen("tcp", address)
+	if errors.Is(err, syscall.EADDRINUSE) {
+		return true
+	}
+	if err == nil {
+		_ = listener.Close()
+	}
+	if ip := net.ParseIP(bind); !ip.IsLoopback() && !ip.IsUnspecified() { // the address may be another machine's
+		return false
+	}
+	connection, err := (&net.Dialer{Timeout: time.Second}).DialContext(ctx, "tcp", address)
+	if err == nil {
+		_ = connection.Close()
+	}
+	return err == nil
 }
 
 // publisher returns the container whose published port this is, or an empty string.

@@ -54,7 +54,11 @@ type Facts struct {
 	Ports         []Port
 	// InotifyInstances and InotifyWatches are limits of the kernel, or 0 if unknown.
 	InotifyInstances, InotifyWatches int
-	Now                              time.Time
+	// FirstOpenPort is the lowest port on which a user without root may listen, or 0 if unknown.
+	FirstOpenPort int
+	// ProjectSystem and DataSystem are the file systems of the project and of new data, if they are unfit.
+	ProjectSystem, DataSystem string
+	Now                       time.Time
 	// Latest is the newest modification time of the project's own files.
 	Latest time.Time
 }
@@ -115,6 +119,8 @@ var requirements = map[string]requirement{
 func Judge(f Facts) []Finding {
 	var all []Finding
 	all = append(all, judgeEngine(f)...)
+	all = append(all, judgeRootless(f)...)
+	all = append(all, judgeFolders(f)...)
 	all = append(all, judgePorts(f)...)
 	all = append(all, judgeDisks(f)...)
 	all = append(all, judgeSize(f)...)
@@ -180,14 +186,6 @@ func judgeEngine(f Facts) []Finding {
 			least[0],
 			least[1],
 		)
-	}
-	if f.Engine.Rootless && f.Engine.CgroupVersion == "1" {
-		return one(problem.EngineRootless, "%s runs without root, and this system has cgroup v1, where such an engine "+
-			"cannot limit containers", f.Engine.Kind)
-	}
-	if f.Engine.Rootless {
-		return []Finding{{Warning, problem.New(problem.EngineRootless, "%s runs without root: pawskind is only tested "+
-			"with root, and kind needs further settings of the system for that", f.Engine.Kind)}}
 	}
 	return nil
 }

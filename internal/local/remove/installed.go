@@ -121,7 +121,7 @@ func (found Installed) Remove(ctx context.Context, e *engine.Engine, p *progress
 		}
 	}
 	p.Show(90, "Deleting the cache")
-	if err := datadir.Delete(ctx, e, "", found.Cache); err != nil {
+	if err := datadir.Delete(ctx, e, found.Cache); err != nil {
 		kept = append(kept, problem.Of(err)...)
 	}
 	if len(kept) == 0 {

@@ -4,7 +4,6 @@ package remove
 import (
 	"context"
 	"errors"
-	"strings"
 
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/datadir"
@@ -23,20 +22,13 @@ func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) er
 		return err
 	}
 	defer unlock()
-	e, err := w.Engine(ctx)
+	data, err := w.Data(ctx)
 	if err != nil {
 		return err
 	}
-	c, nodes, err := w.OwnCluster(ctx)
+	c, _, err := w.OwnCluster(ctx)
 	if err != nil {
 		return err
-	}
-	image := ""
-	if len(nodes) > 0 {
-		out, err := e.Output(ctx, "inspect", "--format", "{{.Config.Image}}", nodes[0].Name)
-		if err == nil {
-			image = strings.TrimSpace(string(out))
-		}
 	}
 	p.Show(10, "Deleting the cluster %s", w.Config.Name)
 	err = c.Delete(ctx)
@@ -44,12 +36,12 @@ func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) er
 		w.Config.ForgetPause()
 		p.Show(60, "Deleting all data")
 		w.Config.Join(nil)
-		err = errors.Join(datadir.Delete(ctx, e, image, w.Config.ClusterData()), w.Config.KeepJoined())
+		err = errors.Join(data.Delete(ctx, w.Config.ClusterData()), w.Config.KeepJoined())
 	}
 	if err == nil && !datadir.AnyOther(w.Config.DataDir, "") {
 		err = secrets.DeleteGenerated(w.Config.SecretsFile())
 	}
-	Leftovers(ctx, e, w.Config.Name)
+	Leftovers(ctx, data.Engine, w.Config.Name)
 	return err
 }
 

@@ -43,7 +43,7 @@ func (s *Start) keepEarlierApps(ctx context.Context) error {
 // prepareApps sets up what the services of a Compose file need besides the databases.
 func (s *Start) prepareApps(ctx context.Context) error {
 	claims := install.Claims(s.env) // images can have more volumes than the Compose file
-	if err := install.Folders(s.Config.ClusterData(), claims); err != nil {
+	if err := s.makeFolders(ctx, claims); err != nil {
 		return err
 	}
 	if err := s.client.Provision(ctx, claims); err != nil {

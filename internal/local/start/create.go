@@ -32,7 +32,7 @@ func (s *Start) createCluster(ctx context.Context) error {
 
 // deleteNewCluster undoes createCluster.
 func (s *Start) deleteNewCluster(ctx context.Context) error {
-	s.Note("Removing the new cluster. Its data is kept in %s", s.Config.ClusterData())
+	s.Note("Removing the new cluster. Its data is kept in %s", s.data.Describe(s.Config.ClusterData()))
 	err := s.cluster.Delete(ctx)
 	cluster.DeleteStores(ctx, s.engine, s.Config.Name) // they may be incomplete
 	return err
@@ -71,7 +71,7 @@ func (s *Start) setUpStorage(ctx context.Context) error {
 }
 
 func (s *Start) clusterConfig(image string) cluster.Config {
-	kubeadm, containerd := nodeimage.KindPatches()
+	kubeadm, containerd := nodeimage.KindPatches(s.engine)
 	ports := workspace.DatabasePorts(s.Config)
 	for _, p := range s.Config.Stack.PublishedRoutes() {
 		ports = append(ports, cluster.PortMapping{Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort)})
@@ -92,19 +92,20 @@ func (s *Start) clusterConfig(image string) cluster.Config {
 		}
 	}
 	return cluster.Config{
-		Name: s.Config.Name, Nodes: s.Config.Nodes, Image: image, DataDir: s.Config.ClusterData(), Bind: s.Config.Bind,
+		DataVolume: cluster.Volume{Name: s.data.Volume, Folder: s.data.Source(s.Config.ClusterData())},
+		Name:       s.Config.Name, Nodes: s.Config.Nodes, Image: image, DataDir: s.Config.ClusterData(), Bind: s.Config.Bind,
 		AuditPolicy: s.Config.AuditPolicy, Ports: ports, Mounts: install.HostFolders(s.Config),
 		KubeadmPatches: kubeadm, ContainerdPatches: containerd,
 	}
 }
 
-// withOutput appends the last output line of kind's failed command to the problem.
+// withOutput appends the cause that kind's failed command printed to the problem.
 func withOutput(err error) error {
 	var one *problem.Problem
 	if !errors.As(err, &one) || one.Cause == nil {
 		return err
 	}
-	if line := cluster.LastOutput(one.Cause); line != "" {
+	if line := cluster.Cause(one.Cause); line != "" {
 		one.What = fmt.Sprintf("%s: %s", one.What, line)
 	}
 	return err

@@ -2,8 +2,10 @@ package start
 
 import (
 	"context"
+	"strings"
 
 	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/secrets/generate"
 )
 
@@ -14,6 +16,15 @@ func (s *Start) ensureSecrets(context.Context) (err error) {
 	}
 	s.secrets, s.previous, err = generate.Ensure(s.Config)
 	return err
+}
+
+// warnOfBuilds says if the user's own docker build would read the folder with the data and the passwords.
+func (s *Start) warnOfBuilds(context.Context) error {
+	if files := project.ExposingLocal(s.Config.Root); len(files) > 0 && s.Config.Stack.BuildsFolder(s.Config.Root) {
+		s.Note("Add %s to %s. Otherwise your own docker build fails on the data, or copies the passwords.",
+			project.LocalFolder, strings.Join(files, " and "))
+	}
+	return nil
 }
 
 // createFolders creates the folders of the volumes, and of the sources that apps mount.

@@ -46,6 +46,15 @@ func (s *Start) loadImages(ctx context.Context) error {
 	return s.load(ctx, s.nodes, append(slices.Sorted(maps.Values(s.refs)), s.appRefs...))
 }
 
+// loadOwnImages loads pawskind's own images into a new cluster whose node image lacks them.
+func (s *Start) loadOwnImages(ctx context.Context) error {
+	nodes, err := s.cluster.Nodes(ctx)
+	if err != nil {
+		return err
+	}
+	return s.load(ctx, nodes, slices.Sorted(maps.Values(s.refs)))
+}
+
 // loadAppImages loads the images of the apps, which a new cluster does not have yet.
 func (s *Start) loadAppImages(ctx context.Context) error {
 	nodes, err := s.cluster.Nodes(ctx)

@@ -47,5 +47,5 @@ func (s *Start) provide(ctx context.Context, title, name string, claim install.C
 	if image, err = s.builder().Provide(ctx, name, cluster.Names(nodes)); err != nil {
 		return "", err
 	}
-	return image, install.Folders(s.Config.ClusterData(), []install.Claim{claim})
+	return image, s.makeFolders(ctx, []install.Claim{claim})
 }

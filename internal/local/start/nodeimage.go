@@ -22,6 +22,10 @@ func (s *Start) ensureNodeImage(ctx context.Context) error {
 	return nil
 }
 
+func (s *Start) bakes() bool { return s.creates() && !s.cannotBake() }
+
+func (s *Start) cannotBake() bool { return !nodeimage.CanUnpack(s.engine) }
+
 // bakeImages adds pawskind's own images to the node image in unpacked form. The images of apps are not part of it,
 // because they change often.
 func (s *Start) bakeImages(ctx context.Context) error {

@@ -17,6 +17,10 @@ const startTimeout = 90 * time.Second
 // incomplete is the problem of a cluster whose creation was interrupted.
 const incomplete = "is incomplete"
 
+// consequence explains why a cluster has to be created again. Its arguments are the name and the reason.
+const consequence = "The cluster %s %s. To change that, it has to be created again. Its databases are kept, " +
+	"your own Kubernetes objects are lost."
+
 // resume starts the nodes of an existing cluster, and finds out whether it has to be created again.
 func (s *Start) resume(ctx context.Context) error {
 	if s.stopped() {
@@ -61,6 +65,9 @@ func (s *Start) connect(ctx context.Context) (string, error) {
 	if record.DataDir != wanted.DataDir {
 		return "", s.OtherProject(record.DataDir)
 	}
+	if reason, err := s.checkMount(ctx); reason != "" || err != nil {
+		return reason, err
+	}
 	if reason, err := s.outgrown(ctx, *record, wanted); reason != "" || err != nil {
 		return reason, err
 	}
@@ -90,8 +97,6 @@ func (s *Start) unresponsive(ctx context.Context, cause error) (string, error) {
 // outgrown returns why the cluster has to be created again for the present services, if the user agrees. Objects that
 // the user has put into it would be lost, so without an answer it stays.
 func (s *Start) outgrown(ctx context.Context, record cluster.Record, wanted cluster.Config) (string, error) {
-	const consequence = "The cluster %s %s. To change that, it has to be created again. Its databases are kept, " +
-		"your own Kubernetes objects are lost."
 	if folder := record.Unmounted(wanted); folder != "" {
 		reason := "does not see the folder " + folder
 		s.Clear()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
@@ -106,7 +107,7 @@ func TestSteps_CreateOrContinue(t *testing.T) {
 	}
 	s := newStart(Options{})
 	s.Config.Stack = &project.Stack{}
-	s.state = cluster.Absent
+	s.state, s.engine = cluster.Absent, &engine.Engine{}
 	require.Equal(t, []string{
 		"preflight", "images", "images in the node image", "cluster created", "storage set up", "environment applied",
 	}, names(s))

@@ -8,6 +8,7 @@ import (
 	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/local/appimages"
 	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/initdb"
 	"github.com/paws360/pawskind/internal/local/install"
@@ -26,6 +27,7 @@ type Start struct {
 
 	engine  *engine.Engine
 	cluster *cluster.Cluster
+	data    datadir.Place
 	// nodes are those of an existing cluster, and state is theirs before the start.
 	nodes  []cluster.Node
 	state  string

@@ -21,8 +21,10 @@ type step struct {
 func steps() []step {
 	return []step{
 		{name: "preflight", run: (*Start).checkHost},
+		{run: (*Start).openData},
 		{run: (*Start).ensureSecrets},
 		{run: (*Start).createFolders},
+		{when: (*Start).creates, run: (*Start).warnOfBuilds},
 
 		// An existing cluster is started and updated. Otherwise there is a new one.
 		{name: "cluster found", when: (*Start).found, run: (*Start).resume},
@@ -33,11 +35,13 @@ func steps() []step {
 		}},
 		{name: "images in the cluster", when: (*Start).continues, run: (*Start).loadImages},
 		{name: "operator applied", when: (*Start).continues, run: (*Start).updateOperator},
-		{name: "images in the node image", when: (*Start).creates, run: (*Start).bakeImages},
+		{name: "images in the node image", when: (*Start).bakes, run: (*Start).bakeImages},
+		{when: (*Start).creates, run: (*Start).placeData},
 		{when: (*Start).replaces, run: (*Start).deleteOldCluster},
 		{name: "cluster created", when: (*Start).creates, run: (*Start).createCluster, undo: (*Start).deleteNewCluster,
 			meanwhile: []step{
 				{name: "Kubernetes API", run: (*Start).awaitAPI},
+				{name: "images in the cluster", when: (*Start).cannotBake, run: (*Start).loadOwnImages},
 				{name: "operator applied", run: (*Start).installOperator},
 			}},
 		{name: "storage set up", when: (*Start).creates, run: (*Start).setUpStorage},

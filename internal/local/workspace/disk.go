@@ -3,6 +3,7 @@ package workspace
 import (
 	"context"
 
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/preflight"
 )
 
@@ -13,7 +14,7 @@ func (w *Workspace) CheckRoom(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	findings := preflight.JudgeRoom(preflight.Disks(w.Config, e))
+	findings := preflight.JudgeRoom(preflight.Disks(ctx, w.Config, e))
 	for _, warning := range preflight.Warnings(findings) {
 		w.Notify("WARNING: %s", warning)
 	}
@@ -29,8 +30,17 @@ func (w *Workspace) CheckRoomFor(ctx context.Context, bytes int64) error {
 	if err != nil {
 		return err
 	}
-	if problems := preflight.JudgeRoomFor(preflight.Disks(w.Config, e), uint64(max(0, bytes))); len(problems) > 0 {
+	if problems := preflight.JudgeRoomFor(preflight.Disks(ctx, w.Config, e), uint64(max(0, bytes))); len(problems) > 0 {
 		return problems
 	}
 	return nil
+}
+
+// Data returns the place of the project's data.
+func (w *Workspace) Data(ctx context.Context) (datadir.Place, error) {
+	e, err := w.Engine(ctx)
+	if err != nil {
+		return datadir.Place{}, err
+	}
+	return datadir.Open(ctx, e, w.Config.DataDir)
 }

@@ -17,29 +17,17 @@ import (
 // build compiles the programs and builds the base image and the node image, which contains the system images in
 // unpacked form.
 func (b *Image) build(ctx context.Context) error {
-	if err := b.compile(ctx); err != nil {
-		return err
-	}
 	work, err := b.folder.Temp()
 	if err != nil {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(work) }()
-	base, err := b.base(ctx, filepath.Join(work, "base"))
+	parts, err := b.Parts(ctx, work)
 	if err != nil {
 		return err
 	}
-	b.Progress.Show(-1, "packing the node's own images")
-	images := filepath.Join(work, "images")
-	if err := b.writeSystemImages(ctx, base, work, images); err != nil {
-		return err
-	}
 	b.Progress.Show(-1, "assembling the node image")
-	rootfs := filepath.Join(work, "rootfs")
-	if err := b.writeKindFiles(rootfs); err != nil {
-		return fmt.Errorf("write kind's files: %w", err)
-	}
-	if err := bake.Bake(ctx, b.Engine, base, images, rootfs, b.Ref); err != nil {
+	if err := bake.Bake(ctx, b.Engine, parts.Base, parts.Images, parts.Files, b.Ref); err != nil {
 		return err
 	}
 	b.Progress.Show(-1, "caching the node image")
@@ -47,8 +35,35 @@ func (b *Image) build(ctx context.Context) error {
 		return err
 	}
 	b.prune(ctx)
-	b.Engine.Prune(ctx, base)
+	b.Engine.Prune(ctx, parts.Base)
 	return nil
+}
+
+// Parts are what a node image is assembled from.
+type Parts struct {
+	// Base is the image with systemd and containerd.
+	Base string
+	// Images is a folder with the archive of the system images, and Files one with the files that kind reads.
+	Images, Files string
+}
+
+// Parts compiles the programs and writes the parts of the image below a folder.
+func (b *Image) Parts(ctx context.Context, work string) (p Parts, err error) {
+	if err := b.compile(ctx); err != nil {
+		return p, err
+	}
+	p = Parts{Images: filepath.Join(work, "images"), Files: filepath.Join(work, "rootfs")}
+	if p.Base, err = b.base(ctx, filepath.Join(work, "base")); err != nil {
+		return p, err
+	}
+	b.Progress.Show(-1, "packing the node's own images")
+	if err := b.writeSystemImages(ctx, p.Base, work, p.Images); err != nil {
+		return p, err
+	}
+	if err := b.writeKindFiles(p.Files); err != nil {
+		return p, fmt.Errorf("write kind's files: %w", err)
+	}
+	return p, nil
 }
 
 // base returns the base image of a node, and builds it if it is missing.
@@ -58,7 +73,7 @@ func (b *Image) base(ctx context.Context, folder string) (string, error) {
 		return ref, nil
 	}
 	b.Progress.Show(-1, "building the node's base from Debian packages")
-	if err := bases.Debian(ctx, b.Engine, b.Root, "trixie"); err != nil {
+	if err := (bases.Debian{Engine: b.Engine, Progress: b.Progress, Suite: bases.Suite}).Provide(ctx); err != nil {
 		return "", err
 	}
 	kind, err := goTool(ctx, b.Root, "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/kind")

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 
@@ -75,6 +76,13 @@ func (b *Image) Provide(ctx context.Context, force bool) error {
 	defer unlock()
 	if !force && (b.Engine.HasImage(ctx, b.Ref) || b.load(ctx)) {
 		return nil
+	}
+	if _, err := exec.LookPath("go"); err != nil {
+		return errors.New("without a registry the node image is compiled, and Go is not installed")
+	}
+	if !force {
+		b.Progress.Note("No image registry answers, so the node image is built from Go modules and Debian's packages. " +
+			"The first time, that takes about 15 minutes on 2 cores.")
 	}
 	return b.build(ctx)
 }

@@ -2,6 +2,7 @@ package keep
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/secrets"
 	"github.com/paws360/pawskind/internal/snapshot"
@@ -17,28 +19,30 @@ import (
 
 // fits reports whether the running cluster can continue on the data in a folder: it needs the same secrets, the same
 // versions, and folders for the same volumes, of this environment only. Otherwise the cluster has to be created again.
-func (k Keeper) fits(nodes []cluster.Node, env *v1alpha1.PawsEnvironment, data string) bool {
+func (k Keeper) fits(ctx context.Context, nodes []cluster.Node, env *v1alpha1.PawsEnvironment, data string) bool {
 	present := k.Config.ClusterData()
-	return cluster.StateOf(nodes) == cluster.Running &&
-		install.CheckShape(present, env) == nil && install.CheckShape(data, env) == nil &&
-		secrets.Equal(k.Config.SecretsFile(), filepath.Join(data, snapshot.SecretsFile)) &&
-		slices.Equal(volumes(present), volumes(data)) && !slices.ContainsFunc(volumes(data), func(volume string) bool {
-		return !strings.HasPrefix(volume, env.Namespace+string(filepath.Separator))
-	})
+	if cluster.StateOf(nodes) != cluster.Running ||
+		install.CheckShape(present, env) != nil || install.CheckShape(data, env) != nil ||
+		!secrets.Equal(k.Config.SecretsFile(), filepath.Join(data, snapshot.SecretsFile)) {
+		return false
+	}
+	place, err := k.Data(ctx)
+	if err != nil {
+		return false
+	}
+	here, errHere := volumes(ctx, place, present)
+	there, errThere := volumes(ctx, place, data)
+	return errHere == nil && errThere == nil && slices.Equal(here, there) &&
+		!slices.ContainsFunc(there, func(volume string) bool { return !strings.HasPrefix(volume, env.Namespace+"/") })
 }
 
 // volumes returns the folders of the volumes in the data of a cluster, such as paws360/data-etcd-1.
-func volumes(data string) []string {
-	found, _ := filepath.Glob(filepath.Join(data, "*", "*"))
-	var list []string
-	for _, path := range found {
-		name, _ := filepath.Rel(data, path)
-		namespace, volume, _ := strings.Cut(name, string(filepath.Separator))
-		if !slices.Contains(lasting, namespace) && volume != ownerFile {
-			list = append(list, name)
-		}
-	}
-	return list
+func volumes(ctx context.Context, place datadir.Place, data string) ([]string, error) {
+	found, err := place.Glob(ctx, data, "*/*")
+	return slices.DeleteFunc(found, func(name string) bool {
+		namespace, volume, _ := strings.Cut(name, "/")
+		return slices.Contains(lasting, namespace) || volume == ownerFile
+	}), err
 }
 
 // exchangeRunning exchanges the data of the databases while the apps run on. Those that run once run again, because the
@@ -53,13 +57,17 @@ func (k Keeper) exchangeRunning(
 	if err != nil {
 		return false, err
 	}
+	place, err := k.Data(ctx)
+	if err != nil {
+		return false, err
+	}
 	present, saved := k.Config.ClusterData(), k.Store().Data(name)
 	err = c.Exchange(ctx, env.Namespace, func() error {
 		if err := k.describe(name); err != nil { // before the exchange, so that a killed command loses nothing
 			return err
 		}
-		err := snapshot.Swap(filepath.Join(present, env.Namespace), filepath.Join(saved, env.Namespace))
-		exchanged = err == nil
+		err := place.Swap(ctx, filepath.Join(present, env.Namespace), filepath.Join(saved, env.Namespace))
+		exchanged = err == nil || errors.Is(err, datadir.ErrUnfinished)
 		return err
 	})
 	if err != nil {

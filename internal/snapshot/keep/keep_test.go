@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/local/datadir"
+	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -28,7 +30,7 @@ func TestExchange_KeepsWhatWasThere(t *testing.T) {
 	store, present := k.Store(), k.Config.ClusterData()
 	restore := func(name string) string {
 		require.NoError(t, os.MkdirAll(filepath.Join(store.Data(name), "of-"+name), 0o755))
-		kept, err := k.exchange(name)
+		kept, err := k.exchange(t.Context(), datadir.Place{Engine: &engine.Engine{}, Folder: k.Config.DataDir}, name)
 		require.NoError(t, err)
 		require.DirExists(t, filepath.Join(present, "of-"+name))
 		return kept

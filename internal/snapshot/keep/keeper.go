@@ -31,18 +31,18 @@ func (k Keeper) Copier(ctx context.Context) (snapshot.Copier, error) {
 	if err != nil {
 		return snapshot.Copier{}, err
 	}
-	e, err := k.Engine(ctx)
+	data, err := k.Data(ctx)
 	if err != nil {
 		return snapshot.Copier{}, err
 	}
-	image := datadir.ImageWithShell(ctx, e)
+	image := datadir.ImageWithShell(ctx, data.Engine)
 	if image == "" {
 		return snapshot.Copier{}, problem.New(problem.ImageUnavailable, "no local image can copy the data").
 			Do("Run pawskind up")
 	}
 	if _, err := os.Stat(k.Config.PausedFile()); err == nil && cluster.StateOf(nodes) == cluster.Paused {
 		nothing := func() error { return nil }
-		return snapshot.Copier{Engine: e, Image: image, Freeze: nothing, Thaw: nothing}, nil
+		return snapshot.Copier{Data: data, Image: image, Freeze: nothing, Thaw: nothing}, nil
 	}
 	thaw := func() error {
 		ctx := context.WithoutCancel(ctx)
@@ -58,7 +58,7 @@ func (k Keeper) Copier(ctx context.Context) (snapshot.Copier, error) {
 		nodes, err := c.Nodes(ctx)
 		return errors.Join(err, c.Pause(ctx, nodes))
 	}
-	return snapshot.Copier{Engine: e, Image: image, Freeze: freeze, Thaw: thaw}, thaw()
+	return snapshot.Copier{Data: data, Image: image, Freeze: freeze, Thaw: thaw}, thaw()
 }
 
 // List returns the snapshots, the newest first.
@@ -95,9 +95,9 @@ func (k Keeper) Remove(ctx context.Context, name string) error {
 		return fmt.Errorf("%q is not the name of a snapshot", name)
 	}
 	ctx = context.WithoutCancel(ctx)
-	e, err := k.Engine(ctx)
+	data, err := k.Data(ctx)
 	if err != nil {
 		return err
 	}
-	return datadir.Delete(ctx, e, "", store.Path(name))
+	return data.Delete(ctx, store.Path(name))
 }

@@ -58,14 +58,14 @@ func (k Keeper) Replace(
 			return "", errors.Join(err, discard())
 		}
 	}
-	if k.fits(nodes, env, k.Store().Data(name)) {
+	if k.fits(ctx, nodes, env, k.Store().Data(name)) {
 		p.Show(50, "Exchanging the data")
 		k.checkpoint(ctx) // for the way back
 		exchanged, err := k.exchangeRunning(ctx, c, env, name)
 		if !exchanged {
 			return "", errors.Join(err, discard())
 		}
-		kept, renaming := k.keepReplaced(name)
+		kept, renaming := k.keepReplaced(ctx, name)
 		return kept, errors.Join(err, renaming)
 	}
 	// The cluster can know more than the older data: that a migration has run, for example.
@@ -73,20 +73,24 @@ func (k Keeper) Replace(
 	if err := c.Delete(ctx); err != nil {
 		return "", errors.Join(err, discard())
 	}
-	if kept, err = k.exchange(name); err != nil || kept == "" {
+	place, err := k.Data(context.WithoutCancel(ctx))
+	if err != nil {
+		return "", errors.Join(err, discard())
+	}
+	if kept, err = k.exchange(ctx, place, name); err != nil || kept == "" {
 		return kept, err
 	}
-	return k.keepReplaced(kept)
+	return k.keepReplaced(ctx, kept)
 }
 
 // keepReplaced gives the snapshot with the replaced data a name that says so. It can still have that of the data which
 // took its place.
-func (k Keeper) keepReplaced(name string) (string, error) {
+func (k Keeper) keepReplaced(ctx context.Context, name string) (string, error) {
 	if (snapshot.Snapshot{Name: name}).Undoes() {
 		return name, nil
 	}
 	kept := snapshot.BeforeRestore(time.Now())
-	return kept, k.rename(name, kept)
+	return kept, k.rename(ctx, name, kept)
 }
 
 func (k Keeper) copySnapshot(ctx context.Context, from, to string) error {
@@ -102,20 +106,23 @@ func (k Keeper) copySnapshot(ctx context.Context, from, to string) error {
 }
 
 // exchange exchanges the present data and that in a snapshot's folder in one step. An interruption loses neither.
-func (k Keeper) exchange(name string) (kept string, err error) {
+func (k Keeper) exchange(ctx context.Context, place datadir.Place, name string) (kept string, err error) {
 	store, present := k.Store(), k.Config.ClusterData()
 	if _, err := os.Stat(present); errors.Is(err, fs.ErrNotExist) { // after a reset
-		return "", errors.Join(os.Rename(store.Data(name), present), os.Remove(store.Path(name)))
+		if err := place.Rename(ctx, store.Data(name), present); err != nil {
+			return "", err
+		}
+		return "", place.Delete(ctx, store.Path(name))
 	}
 	if err := errors.Join(secrets.Adopt(filepath.Join(present, snapshot.SecretsFile), k.Config.SecretsFile()),
 		k.describe(name)); err != nil {
 		return "", err
 	}
-	if err := snapshot.Swap(present, store.Data(name)); err != nil {
+	if err := place.Swap(ctx, present, store.Data(name)); err != nil {
 		return "", err
 	}
 	for _, folder := range lasting {
-		_ = os.Rename(filepath.Join(store.Data(name), folder), filepath.Join(present, folder))
+		_ = place.Rename(ctx, filepath.Join(store.Data(name), folder), filepath.Join(present, folder))
 	}
 	return name, nil
 }

@@ -60,9 +60,16 @@ func (k Keeper) Rename(ctx context.Context, one snapshot.Snapshot, name string) 
 
 // replace gives a complete snapshot its name. An older one of that name is deleted last.
 func (k Keeper) replace(ctx context.Context, folder, name string) error {
+	place, err := k.Data(context.WithoutCancel(ctx))
+	if err != nil {
+		return err
+	}
 	from, to := k.Store().Path(folder), k.Store().Path(name)
 	if _, err := os.Stat(to); err != nil {
-		return os.Rename(from, to)
+		return place.Rename(ctx, from, to)
 	}
-	return errors.Join(snapshot.Swap(from, to), k.Remove(ctx, folder))
+	if err := place.Swap(ctx, from, to); err != nil {
+		return err
+	}
+	return place.Delete(ctx, from)
 }

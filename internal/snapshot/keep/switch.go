@@ -75,7 +75,7 @@ func (k Keeper) Switch(
 	if err != nil {
 		return owner, false, err
 	}
-	if !k.fits(nodes, env, k.Store().Data(one.Name)) {
+	if !k.fits(ctx, nodes, env, k.Store().Data(one.Name)) {
 		return owner, false, problem.New(problem.SnapshotFailed, "the data of %s needs a new cluster", to).
 			Do("Run pawskind snapshot restore %s", one.Name)
 	}
@@ -86,7 +86,7 @@ func (k Keeper) Switch(
 	if kept == "" {
 		return owner, false, err
 	}
-	return owner, true, errors.Join(err, k.rename(kept, snapshot.OfBranch(owner)))
+	return owner, true, errors.Join(err, k.rename(ctx, kept, snapshot.OfBranch(owner)))
 }
 
 // newestOf returns the newest snapshot with the data of a branch.
@@ -123,15 +123,19 @@ func (k Keeper) copyFor(ctx context.Context, name string, p *progress.Progress) 
 }
 
 // rename gives replaced data another name. Data that has this name already is kept.
-func (k Keeper) rename(from, to string) error {
+func (k Keeper) rename(ctx context.Context, from, to string) error {
+	place, err := k.Data(context.WithoutCancel(ctx))
+	if err != nil {
+		return err
+	}
 	store, now := k.Store(), time.Now()
 	if _, err := os.Stat(store.Path(to)); err == nil {
 		aside := snapshot.BeforeRestore(now) + "-" + to // the other one can be of the same second
 		if err := errors.Join(store.Complete(snapshot.Snapshot{Name: aside, Time: now.UTC()}, to),
-			os.Rename(store.Path(to), store.Path(aside))); err != nil {
+			place.Rename(ctx, store.Path(to), store.Path(aside))); err != nil {
 			return err
 		}
 	}
 	return errors.Join(store.Complete(snapshot.Snapshot{Name: to, Time: now.UTC()}, from),
-		os.Rename(store.Path(from), store.Path(to)))
+		place.Rename(ctx, store.Path(from), store.Path(to)))
 }

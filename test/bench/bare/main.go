@@ -35,7 +35,7 @@ func run(name, image, kubeconfig string) error {
 		return err
 	}
 	provider := cluster.NewProvider(cluster.ProviderWithDocker())
-	kubeadm, containerd := nodeimage.KindPatches()
+	kubeadm, containerd := nodeimage.KindPatches(e)
 	start := time.Now()
 	err = provider.Create(
 		name,

@@ -39,6 +39,9 @@ nodes:
 - extraMounts:
   - containerPath: /var/local/pawskind
     hostPath: /home/me/project/.local/data/pawskind
+  - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
+    hostPath: /home/me/project/.local/data/pawskind
+    readOnly: true
   extraPortMappings:
   - containerPort: 31233
     hostPort: 3000
@@ -61,10 +64,16 @@ nodes:
 - extraMounts:
   - containerPath: /var/local/pawskind
     hostPath: /home/me/project/.local/data/pawskind
+  - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
+    hostPath: /home/me/project/.local/data/pawskind
+    readOnly: true
   image: kindest/node:v1
   role: worker
 - extraMounts:
   - containerPath: /var/local/pawskind
     hostPath: /home/me/project/.local/data/pawskind
+  - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
+    hostPath: /home/me/project/.local/data/pawskind
+    readOnly: true
   image: kindest/node:v1
   role: worker

@@ -1,6 +1,6 @@
 //go:build !linux
 
-package snapshot
+package datadir
 
 // Swap exchanges two folders of the same file system.
 func Swap(a, b string) error { return swapByRename(a, b) }

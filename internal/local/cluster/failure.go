@@ -1,0 +1,46 @@
+package cluster
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/kind/pkg/exec"
+)
+
+var (
+	// failedCheck matches a preflight check of kubeadm, and errorLine the error with which a command ends.
+	failedCheck = regexp.MustCompile(`^\[ERROR `)
+	errorLine   = regexp.MustCompile(`(?i)^(docker: )?error\b`)
+	// traceLine matches a function or a file of a Go stack trace, and an empty line.
+	traceLine = regexp.MustCompile(`^\S*$`)
+)
+
+// Cause returns the line in the output of kind's failed command that says why it failed, or "".
+func Cause(err error) string {
+	failed := exec.RunErrorForError(err)
+	if failed == nil {
+		return ""
+	}
+	return causeIn(string(failed.Output))
+}
+
+// causeIn finds the cause in a command's output. kubeadm prints a stack trace after it.
+func causeIn(output string) string {
+	var lines []string
+	for line := range strings.Lines(output) {
+		if line = strings.TrimSpace(line); !traceLine.MatchString(line) {
+			lines = append(lines, line)
+		}
+	}
+	slices.Reverse(lines)
+	for _, pattern := range []*regexp.Regexp{failedCheck, errorLine} {
+		if i := slices.IndexFunc(lines, pattern.MatchString); i >= 0 {
+			return lines[i]
+		}
+	}
+	if len(lines) == 0 {
+		return strings.TrimSpace(output)
+	}
+	return lines[0]
+}
