@@ -21,6 +21,7 @@ import (
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/local/platform"
 	"github.com/paws360/pawskind/internal/local/remove"
 	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/local/status"
@@ -124,6 +125,9 @@ func exampleHealth() status.Health {
 
 func TestContracts(t *testing.T) {
 	t.Run("health", contract("health", "pawskind health -o json", exampleHealth()))
+	t.Run("platform", contract("doctor-platform", "pawskind doctor --platform -o json", platform.Report{
+		Checks: []platform.Result{{Check: "nodes", State: platform.Passed}},
+	}))
 	t.Run("init", contract("init", "pawskind init -o json", InitResult{
 		File: "/home/me/shop/pawskind.yaml", State: InitWritten, Compose: "compose.yaml",
 		Stack: project.Stack{
