@@ -269,6 +269,10 @@ test-podman: ## Run the end-to-end tests on Podman
 	@PAWSKIND_PROVIDER=podman bin/pawskind ci --job unit # the end-to-end tests run the rest of it
 	@PAWSKIND_PROVIDER=podman go test -count=1 -timeout 75m -v -short ./test/e2e
 
+.PHONY: test-modern
+test-modern: host build node-image ## Use the release archive on a user's machine: Docker 28, Podman 5, a registry, no root
+	@PAWSKIND_TEST_MODERN=1 go test -count=1 -timeout 75m -v ./test/modern $(FLAGS)
+
 .PHONY: test-leaks
 test-leaks: images node-image ## Run end-to-end tests, then check unused rights and leaked secrets
 	@hack/host/tools.sh

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the archives of a release: one program for each platform, which carries all that it builds images from.
-# images/published.json, if it exists, names published images. The programs pull those instead of building them.
+# images/published.json, or the file in PUBLISHED, names published images. The programs pull those.
 # For a version such as v1.2.3, it also writes the Homebrew formula and the krew manifests.
 # Usage: [VERSION=v1.2.3] [PLATFORMS="linux/amd64 ..."] hack/release/build.sh [FOLDER], by default dist/
 set -euo pipefail
@@ -8,6 +8,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 readonly out=${1:-dist}
 readonly platforms=${PLATFORMS:-linux/amd64 linux/arm64 darwin/amd64 darwin/arm64}
+readonly published=${PUBLISHED:-images/published.json}
 readonly version=${VERSION:-$(git describe --tags --always)}
 export CGO_ENABLED=0 GOFLAGS=${GOFLAGS:--trimpath -gcflags=all=-dwarf=false}
 
@@ -19,8 +20,8 @@ pack_sources() {
   rm -rf "$work/sources"
   mkdir -p "$work/sources/bin"
   git ls-files -z -- . ':!docs' ':!test' ':!.github' ':!.ci' ':!*.txtar' | xargs -0 cp --parents -t "$work/sources"
-  if [ -e images/published.json ]; then
-    cp images/published.json "$work/sources/images/"
+  if [ -e "$published" ]; then
+    cp "$published" "$work/sources/images/published.json"
   fi
   GOOS=linux GOARCH=$1 go build -buildvcs=false -ldflags "-s -w" -o "$work/sources/bin/" \
     ./cmd/manager ./cmd/agent ./cmd/member ./cmd/toolbox ./cmd/pause

@@ -1,0 +1,118 @@
+package modern
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func testDocker(t *testing.T) {
+	u := startDocker(t)
+	for _, test := range []struct {
+		name string
+		run  func(*testing.T, user)
+	}{{"refusals", testRefusals}, {"Ubuntu", testUbuntu}, {"macOS", testMacOS}, {"ZFS", testZFS}} {
+		if !t.Run(test.name, func(t *testing.T) { test.run(t, u) }) {
+			return // its cluster has the ports
+		}
+	}
+}
+
+// A registry that refuses is named, and nothing is compiled. A service for another CPU does not end the start.
+func testRefusals(t *testing.T, u user) {
+	p := newProject(t, u, u.home+"/limited")
+	out, err := p.with("PAWSKIND_NODE_IMAGE="+registry+"/"+limitedImage).try(t, "pawskind", "up", "--yes")
+	require.Error(t, err)
+	require.Regexp(t, "ERR_IMAGE_003.*(?i:too ?many ?requests)", out)
+
+	services := "  foreign: {image: " + foreignImage + "}\n  limited: {image: " + registry + "/" + limitedImage + "}\n"
+	write(t, p.folder+"/compose.yaml", strings.Replace(composeFile, "  db:\n", services+"  db:\n", 1))
+	out, err = p.try(t, "pawskind", "up", "--yes", "--profile", "fast")
+	require.Error(t, err)
+	require.Contains(t, out, "app foreign is left out: its image is for linux/"+otherCPU)
+	require.Regexp(t, "app limited is left out: .*(?i:too ?many ?requests)", out)
+	serves(t, builtPort, "built")
+	serves(t, pulledPort, "pulled")
+	p.remove(t)
+}
+
+// The data is in the project's folder. In the end the node starts before that folder is there, as in WSL2 after a
+// restart of Windows.
+func testUbuntu(t *testing.T, u user) {
+	p := newProject(t, u, u.home+"/shop")
+	t.Log(p.pawskind(t, "doctor", "--platform"))
+	p.workDay(t)
+	require.DirExists(t, p.folder+"/.local/data/shop/paws360/data-patroni-1/pgdata")
+
+	data := p.folder + "/.local/data/shop"
+	mustRun(t, "/", "mount", "-t", "tmpfs", "empty", data)
+	p.run(t, "docker", "start", p.node)
+	mustRun(t, "/", "umount", data)
+	require.Contains(t, p.up(t), "has an empty folder in place of its data")
+	p.requireOrders(t, "saved")
+	p.remove(t)
+}
+
+// The engine says that it is Docker Desktop, and the project is in a shared folder that ignores owners.
+func testMacOS(t *testing.T, u user) {
+	release := string(must(os.ReadFile("/etc/os-release")))
+	write(t, "/etc/os-release", `PRETTY_NAME="Docker Desktop"`+"\n")
+	t.Cleanup(func() { write(t, "/etc/os-release", release) })
+	share := u.home + "/share"
+	mustRun(t, "/", "mkdir", share, "/home/mac")
+	mustRun(t, "/", "bindfs", "--force-user=user", "--force-group=user", "--chown-ignore", "--chgrp-ignore", "/home/mac",
+		share)
+	p := newProject(t, u, share+"/mac")
+
+	out, err := p.try(t, "pawskind", "doctor", "--platform", "--set", "dataIn=folder")
+	require.Error(t, err)
+	require.Contains(t, out, "PostgreSQL would refuse its files in the project's folder")
+	out, err = p.try(t, "pawskind", "up", "--yes", "--set", "dataIn=folder")
+	require.Error(t, err)
+	require.Contains(t, out, "ERR_SYS_019")
+	require.Contains(t, p.pawskind(t, "doctor", "--platform"), "in a virtual machine")
+
+	p.workDay(t)
+	require.Empty(t, must(filepath.Glob(p.folder+"/.local/data/mac/*/data-*/*")), "the share has no data")
+	p.run(t, "docker", "volume", "prune", "--all", "--force")
+	p.up(t)
+	p.requireOrders(t, "saved")
+
+	other := newProject(t, u, share+"/other")
+	out, err = other.try(t, "pawskind", "down", "--name", "mac")
+	require.Error(t, err)
+	require.Contains(t, out, "belongs to another project")
+
+	p.pawskind(t, "backup", "--verify")
+	p.sql(t, "INSERT INTO orders VALUES ('later')")
+	p.pawskind(t, "down")
+	p.pawskind(t, "snapshot", "restore", "morning", "--yes")
+	p.requireOrders(t, "saved")
+	p.pawskind(t, "snapshot", "undo", "--yes")
+	p.requireOrders(t, "later saved")
+	require.Contains(t, p.pawskind(t, "cleanup", "--list"), "snapshot morning")
+	p.remove(t)
+}
+
+// On ZFS, kind gives its nodes the snapshotter that this variable chooses.
+func testZFS(t *testing.T, u user) {
+	p := newProject(t, u.with("KIND_EXPERIMENTAL_CONTAINERD_SNAPSHOTTER=native"), u.home+"/native")
+	p.up(t, "--profile", "fast")
+	serves(t, builtPort, "built")
+	p.remove(t)
+}
+
+func testPodman(t *testing.T) {
+	u := startPodman(t)
+	p := newProject(t, u, u.home+"/fedora")
+	t.Log(p.pawskind(t, "doctor", "--platform"))
+	p.workDay(t)
+	p.up(t)
+	p.requireOrders(t, "saved")
+	limit := p.run(t, "podman", "exec", p.node, "sh", "-c", "cat /sys/fs/cgroup/pids.max /sys/fs/cgroup/pids/pids.max; :")
+	require.Regexp(t, "(?m)^max$", limit, "a node can have any number of threads")
+	p.remove(t)
+}
