@@ -5,11 +5,11 @@ import (
 	"fmt"
 
 	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/pause"
 	"github.com/paws360/pawskind/internal/local/remove"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
 )
 
 // Phrase must be typed to delete data.
@@ -44,7 +44,7 @@ func (a *App) Down(ctx context.Context, volumes bool, confirmation string) error
 		a.Note("The cluster %s does not exist; there is nothing to delete.", a.Config.Name)
 	default:
 		a.Done("Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.",
-			seconds, project.Relative(a.Config.ClusterData()))
+			seconds, datadir.Describe(a.Config.ClusterData()))
 	}
 	return nil
 }
@@ -67,7 +67,7 @@ func (a *App) Reset(ctx context.Context, confirmation string) error {
 	if err := install.CheckData(a.Config.ClusterData()); err != nil {
 		return err
 	}
-	if err := a.confirmReset(confirmation, a.Config.ClusterData()); err != nil {
+	if err := a.confirmReset(confirmation, datadir.Describe(a.Config.ClusterData())); err != nil {
 		return err
 	}
 	p := a.Progress()

@@ -29,7 +29,7 @@ func newUser(t *testing.T, name, engine string, programs ...string) user {
 	bin := filepath.Join(u.home, "bin")
 	require.NoError(t, os.MkdirAll(bin, 0o755))
 	mustRun(t, bin, "sh", "-c", "tar -xzf "+shared+"/pawskind_*.tar.gz pawskind")
-	for _, program := range append(programs, engine, "git", "perl") {
+	for _, program := range append(programs, engine, "git", "perl", "sh", "cat") {
 		require.NoError(t, os.Symlink(must(exec.LookPath(program)), filepath.Join(bin, program)))
 	}
 	u.variables = []string{"HOME=" + u.home, "PATH=" + bin, "PAWSKIND_NODE_IMAGE=" + nodeImage}
@@ -76,6 +76,7 @@ func prepareMachine(t *testing.T) {
 	t.Helper()
 	mustRun(t, "/", "bash", "-ec", `
 		mount --make-rshared /
+		sysctl -qw net.ipv6.conf.all.disable_ipv6=0 net.ipv6.conf.default.disable_ipv6=0
 		if [ -e /sys/fs/cgroup/cgroup.controllers ]; then # only a cgroup without processes can pass on controllers
 		  cd /sys/fs/cgroup && mkdir -p init
 		  xargs -rn1 <cgroup.procs >init/cgroup.procs 2>/dev/null || true

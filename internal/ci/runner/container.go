@@ -29,8 +29,7 @@ func (l *leg) engineFor(ctx context.Context, image string) (*engine.Engine, erro
 		return e, nil
 	}
 	if err := e.Provide(ctx, image); err != nil {
-		const message = "%s needs the image %s, which cannot be pulled"
-		return nil, problem.New(problem.JobImageMissing, message, l.job.Key, image).Because(err)
+		return nil, problem.New(problem.JobImageMissing, "%s needs an image", l.job.Key).Because(err)
 	}
 	return e, nil
 }

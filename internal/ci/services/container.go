@@ -29,8 +29,7 @@ func (p *Provider) container(ctx context.Context, s *service) error {
 	e, err := p.Engine(ctx)
 	if err == nil {
 		if err = e.Provide(ctx, s.Image); err != nil && ctx.Err() == nil {
-			const message = "the service %s needs the image %s, which cannot be pulled"
-			return problem.New(problem.JobImageMissing, message, s.Name, s.Image).Because(err)
+			return problem.New(problem.JobImageMissing, "the service %s needs an image", s.Name).Because(err)
 		}
 	}
 	if err == nil {

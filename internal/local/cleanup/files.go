@@ -37,9 +37,10 @@ func (f Finder) volumes(ctx context.Context) ([]Item, error) {
 // moved still uses its volume.
 func (f Finder) abandoned(ctx context.Context) ([]Item, error) {
 	volumes, err := datadir.FindAbandoned(ctx, f.engine)
+	own, _ := datadir.Open(ctx, f.engine, f.Config.DataDir) // data reports an error
 	var items []Item
 	for _, v := range volumes {
-		if place, _ := datadir.Open(ctx, f.engine, f.Config.DataDir); place.Volume != v.Volume {
+		if v.Volume != own.Volume {
 			items = append(items, Item{
 				Owner: "data", What: "data of " + v.Folder + ", which was deleted or moved",
 				Command: f.engine.Kind + " volume rm " + v.Volume,

@@ -154,7 +154,7 @@ func (c *Cluster) Create(ctx context.Context, config Config) error {
 	select {
 	case err := <-done:
 		if err != nil {
-			return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
+			return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(withCause(err))
 		}
 		for i := range config.Nodes {
 			c.liftTaskLimit(ctx, nodeName(c.Name, i))
@@ -202,7 +202,9 @@ func (c *Cluster) Start(ctx context.Context, nodes []Node) error {
 		if err := c.engine.Run(ctx, verb, n.Name); err != nil {
 			return problem.New(problem.ClusterNotStarted, "node %s does not %s", n.Name, verb).Because(err)
 		}
-		c.liftTaskLimit(ctx, n.Name)
+		if n.State != Paused {
+			c.liftTaskLimit(ctx, n.Name)
+		}
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,13 +17,14 @@ var (
 	traceLine = regexp.MustCompile(`^\S*$`)
 )
 
-// Cause returns the line in the output of kind's failed command that says why it failed, or "".
-func Cause(err error) string {
+// withCause replaces the command line and the exit status in an error of kind by the cause that the command printed.
+func withCause(err error) error {
 	failed := exec.RunErrorForError(err)
-	if failed == nil {
-		return ""
+	if failed == nil || len(failed.Output) == 0 {
+		return err
 	}
-	return causeIn(string(failed.Output))
+	cause := strings.TrimPrefix(causeIn(string(failed.Output)), "error: ")
+	return errors.New(strings.Replace(err.Error(), failed.Error(), cause, 1))
 }
 
 // causeIn finds the cause in a command's output. kubeadm prints a stack trace after it.

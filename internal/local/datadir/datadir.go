@@ -33,7 +33,7 @@ func Delete(ctx context.Context, e *engine.Engine, folder string) error {
 	if err == nil {
 		return nil
 	}
-	if image := ImageWithShell(ctx, e); image != "" {
+	if image := anyShell(ctx, e); image != "" {
 		_, _ = e.Shell(ctx, engine.Script{
 			Image: image, Options: []string{"--volume=" + folder + ":/data"}, Text: "find /data -mindepth 1 -delete",
 		})
@@ -49,6 +49,14 @@ func Delete(ctx context.Context, e *engine.Engine, folder string) error {
 // ImageWithShell returns a local image that contains find, or an empty string.
 func ImageWithShell(ctx context.Context, e *engine.Engine) string {
 	return cmp.Or(NewestImage(ctx, e, images.Redis), NewestImage(ctx, e, images.Etcd))
+}
+
+// anyShell also takes the image of the nodes, which is all that a prune leaves beside a running cluster.
+func anyShell(ctx context.Context, e *engine.Engine) string {
+	if image := ImageWithShell(ctx, e); image != "" {
+		return image
+	}
+	return NewestImage(ctx, e, "node-with-images")
 }
 
 // NewestImage returns the newest local image of the catalogue's image with this name, or an empty string.

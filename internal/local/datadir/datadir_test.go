@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 func TestDelete(t *testing.T) {
@@ -28,4 +30,13 @@ func TestSwap(t *testing.T) {
 			require.DirExists(t, filepath.Join(b, "of-a"))
 		})
 	}
+}
+
+func TestRename_InAFolderThatIsNamedWithASlash(t *testing.T) {
+	folder := t.TempDir()
+	p, err := Open(t.Context(), &engine.Engine{}, folder+"/")
+	require.NoError(t, err)
+	require.NoError(t, p.Mkdir(t.Context(), folder+"/old"))
+	require.NoError(t, p.Rename(t.Context(), folder+"/old", folder+"/new"))
+	require.DirExists(t, folder+"/new")
 }

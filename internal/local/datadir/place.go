@@ -34,21 +34,13 @@ func (p Place) Source(folder string) string {
 	return path.Join(p.mountpoint, p.relative(folder))
 }
 
-// Describe names the place of a folder's data for users.
-func (p Place) Describe(folder string) string {
-	if p.Volume == "" {
-		return folder
-	}
-	return "the volume " + p.Volume
-}
-
 func (p Place) relative(folder string) string {
 	return strings.TrimPrefix(folder, p.Folder+string(filepath.Separator))
 }
 
 // Run runs a script in a container, in the root of the data.
 func (p Place) Run(ctx context.Context, script string, args ...string) (string, error) {
-	image := ImageWithShell(ctx, p.Engine)
+	image := anyShell(ctx, p.Engine)
 	if image == "" {
 		return "", problem.New(problem.ImageUnavailable, "no local image can read the data").Do("Run pawskind up")
 	}

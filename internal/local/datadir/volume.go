@@ -42,8 +42,18 @@ func InVolume(folder string) bool {
 	return err == nil
 }
 
+// Describe names the place of a cluster's data for users.
+func Describe(folder string) string {
+	var m marker
+	if _, err := readJSON(filepath.Join(filepath.Dir(folder), markerFile), &m); err == nil && m.Volume != "" {
+		return "the volume " + m.Volume
+	}
+	return project.Relative(folder)
+}
+
 // Open returns the place of a project's data. It completes a change that a killed command has left.
 func Open(ctx context.Context, e *engine.Engine, folder string) (Place, error) {
+	folder = filepath.Clean(folder)
 	p, file := Place{Engine: e, Folder: folder}, filepath.Join(folder, markerFile)
 	var m marker
 	found, err := readJSON(file, &m)

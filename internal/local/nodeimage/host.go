@@ -49,7 +49,7 @@ func KindPatches(e *engine.Engine) (kubeadmPatches, containerdPatches []string) 
 
 // KindPatches returns the patches for the given host.
 func (h Host) KindPatches() (kubeadmPatches, containerdPatches []string) {
-	kubeadmPatches = []string{controlPlanePatch, restartPatch}
+	kubeadmPatches = []string{controlPlanePatch, restartPatch, slowStartPatch}
 	if h.CgroupV1 {
 		kubeadmPatches = append(kubeadmPatches, "kind: KubeletConfiguration\nfailCgroupV1: false\n")
 	}
@@ -66,6 +66,14 @@ func (h Host) KindPatches() (kubeadmPatches, containerdPatches []string) {
 const restartPatch = `kind: KubeletConfiguration
 crashLoopBackOff:
   maxContainerRestartPeriod: 3s
+`
+
+// slowStartPatch gives the API server more than kubeadm's minute for its first answer. kind's own node image unpacks
+// the control plane's images in that time, which a busy machine does not manage.
+const slowStartPatch = `kind: InitConfiguration
+apiVersion: kubeadm.k8s.io/v1beta4
+timeouts:
+  kubernetesAPICall: 4m
 `
 
 // controlPlanePatch speeds up a cluster with one control plane node, which all clusters here have.

@@ -26,9 +26,9 @@ func TestKindPatches(t *testing.T) {
 		host                Host
 		kubeadm, containerd int
 	}{
-		"an ordinary machine":      {Host{}, 2, 0},
-		"cgroup v1":                {Host{CgroupV1: true}, 3, 0},
-		"without CAP_SYS_RESOURCE": {Host{NoSysResource: true}, 2, 1},
+		"an ordinary machine":      {Host{}, 3, 0},
+		"cgroup v1":                {Host{CgroupV1: true}, 4, 0},
+		"without CAP_SYS_RESOURCE": {Host{NoSysResource: true}, 3, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			kubeadm, containerd := c.host.KindPatches()
@@ -37,7 +37,7 @@ func TestKindPatches(t *testing.T) {
 			for _, patch := range kubeadm {
 				var document map[string]any
 				require.NoError(t, yaml.UnmarshalStrict([]byte(patch), &document))
-				require.Contains(t, []any{"ClusterConfiguration", "KubeletConfiguration"}, document["kind"])
+				require.Contains(t, []any{"ClusterConfiguration", "InitConfiguration", "KubeletConfiguration"}, document["kind"])
 			}
 		})
 	}

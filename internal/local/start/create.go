@@ -2,14 +2,12 @@ package start
 
 import (
 	"context"
-	"errors"
-	"fmt"
 
 	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/nodeimage"
 	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/problem"
 )
 
 // checkShape refuses data that a new cluster could not use. Whatever can fail comes before an old cluster is deleted.
@@ -27,12 +25,12 @@ func (s *Start) deleteOldCluster(ctx context.Context) error {
 // network and storage.
 func (s *Start) createCluster(ctx context.Context) error {
 	s.Show(12, "Creating the cluster")
-	return withOutput(s.cluster.Create(ctx, s.clusterConfig(s.nodeImage)))
+	return s.cluster.Create(ctx, s.clusterConfig(s.nodeImage))
 }
 
 // deleteNewCluster undoes createCluster.
 func (s *Start) deleteNewCluster(ctx context.Context) error {
-	s.Note("Removing the new cluster. Its data is kept in %s", s.data.Describe(s.Config.ClusterData()))
+	s.Note("Removing the new cluster. Its data is kept in %s", datadir.Describe(s.Config.ClusterData()))
 	err := s.cluster.Delete(ctx)
 	cluster.DeleteStores(ctx, s.engine, s.Config.Name) // they may be incomplete
 	return err
@@ -97,16 +95,4 @@ func (s *Start) clusterConfig(image string) cluster.Config {
 		AuditPolicy: s.Config.AuditPolicy, Ports: ports, Mounts: install.HostFolders(s.Config),
 		KubeadmPatches: kubeadm, ContainerdPatches: containerd,
 	}
-}
-
-// withOutput appends the cause that kind's failed command printed to the problem.
-func withOutput(err error) error {
-	var one *problem.Problem
-	if !errors.As(err, &one) || one.Cause == nil {
-		return err
-	}
-	if line := cluster.Cause(one.Cause); line != "" {
-		one.What = fmt.Sprintf("%s: %s", one.What, line)
-	}
-	return err
 }
