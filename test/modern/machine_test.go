@@ -81,6 +81,8 @@ func prepareMachine(t *testing.T) {
 		  cd /sys/fs/cgroup && mkdir -p init
 		  xargs -rn1 <cgroup.procs >init/cgroup.procs 2>/dev/null || true
 		  sed 's/[a-z_]\+/+&/g' cgroup.controllers >cgroup.subtree_control
+		elif mkdir /sys/fs/cgroup/unified 2>/dev/null; then # without it, all nodes would share one cgroup there
+		  mount -t cgroup2 cgroup2 /sys/fs/cgroup/unified
 		fi
 		ip link show eth0 >/dev/null 2>&1 || ip link add eth0 type bridge
 		ip address replace 192.0.2.9/24 dev eth0 && ip link set eth0 up
