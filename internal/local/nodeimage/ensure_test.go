@@ -61,6 +61,6 @@ func TestCanUnpack_OnlyForOverlayfs(t *testing.T) {
 }
 
 func TestDetectHost_TakesTheCgroupsOfTheEngine(t *testing.T) {
-	require.Equal(t, Host{CgroupV1: true}, DetectHost(&engine.Engine{CgroupVersion: "1", InMachine: true}))
-	require.Equal(t, Host{}, DetectHost(&engine.Engine{CgroupVersion: "2", InMachine: true}))
+	require.True(t, DetectHost(&engine.Engine{CgroupVersion: "1"}).CgroupV1)
+	require.False(t, DetectHost(&engine.Engine{CgroupVersion: "2"}).CgroupV1)
 }

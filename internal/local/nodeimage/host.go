@@ -20,9 +20,6 @@ type Host struct {
 // DetectHost returns the limits of the machine on which an engine runs its containers.
 func DetectHost(e *engine.Engine) Host {
 	h := Host{CgroupV1: e.CgroupVersion == "1"}
-	if e.InMachine {
-		return h
-	}
 	if status, err := os.ReadFile("/proc/self/status"); err == nil {
 		h.NoSysResource = lacksSysResource(string(status))
 	}
