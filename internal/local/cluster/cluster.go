@@ -139,6 +139,7 @@ func (c *Cluster) Create(ctx context.Context, config Config) error {
 	if err != nil {
 		return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
 	}
+	_ = c.engine.Remove(ctx, c.holder()) // left by an interrupted start
 	config.stores = c.imageStores(ctx, config.Nodes, config.Image)
 	c.hold(ctx, config)
 	done := make(chan error, 1)
@@ -317,7 +318,7 @@ func (c *Cluster) Delete(ctx context.Context) error {
 	if err := c.kind.Delete(c.Name, ""); err != nil {
 		return problem.New(problem.ClusterNotDeleted, "cluster %s cannot be deleted", c.Name).Because(err)
 	}
-	_ = c.engine.Remove(ctx, c.holder()) // there is none without a volume
+	_ = c.engine.Remove(ctx, c.holder()) // clusters of earlier releases have none
 	return nil
 }
 

@@ -56,16 +56,22 @@ func dataFolder(mounts string) (folder string) {
 	return folder
 }
 
-// holder returns the name of a container that never runs. It tells the engine that the volume with the data is in use,
-// because nodes mount only its folder: otherwise a prune would delete the data of a running cluster.
-func (c *Cluster) holder() string { return c.Name + "-data-in-use" }
+// holder returns the name of a container that never runs. It shows the engine that the volumes with the data and with
+// the nodes' images are in use. Nodes mount only their folders, so a prune would delete them under a running cluster.
+func (c *Cluster) holder() string { return c.Name + "-volumes-in-use" }
 
-// hold creates the holder. One that an interrupted start has left serves as well.
+// hold creates the holder. The cluster works without it.
 func (c *Cluster) hold(ctx context.Context, config Config) {
+	args := []string{"create", "--name=" + c.holder(), "--network=none", "--entrypoint=true"}
 	if name := config.DataVolume.Name; name != "" {
-		_ = c.engine.Run(ctx, "create", "--name="+c.holder(), "--network=none", "--volume="+name+":/data:ro",
-			"--entrypoint=true", config.Image)
+		args = append(args, "--volume="+name+":/data:ro")
 	}
+	for i, folder := range config.stores {
+		if node := nodeName(c.Name, i); folder != "" {
+			args = append(args, "--volume="+storePrefix+node+":/"+node+":ro")
+		}
+	}
+	_ = c.engine.Run(ctx, append(args, config.Image)...)
 }
 
 // Sees reports whether the control plane finds a file in the data folder. After a restart of its machine, an engine can

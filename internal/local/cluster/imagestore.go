@@ -113,7 +113,7 @@ func UnusedStores(ctx context.Context, e *engine.Engine) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The engine does not know which volumes are in use, because nodes mount their folders.
+	// Nodes mount the folders of the volumes, and those of earlier releases have no holder.
 	containers, err := e.Output(ctx, "ps", "--all", "--format", "{{.Names}}")
 	if err != nil {
 		return nil, err
