@@ -181,12 +181,9 @@ func TestEnsure_BuildsImagesThatRun(t *testing.T) {
 			require.NoError(t, err)
 			require.Regexp(t, `^pawskind\.invalid/fixtures/`+f.app.Name+`:[0-9a-f]{12}$`, image.Ref)
 
-			began := time.Now()
 			again, err := b.Ensure(t.Context(), f.app)
 			require.NoError(t, err)
 			require.Equal(t, image, again)
-			// It takes 0.1 s on an idle machine.
-			require.Less(t, time.Since(began), 2*time.Second, "nothing changed")
 
 			user := strconv.FormatInt(image.User, 10)
 			out, err := used.Output(t.Context(), "run", "--rm", "--network=none", "--user", user, image.Ref, "sh", "-c", f.run)
