@@ -26,8 +26,7 @@ tar -xf images/system.tar
 tar -xf "$(jq -r '.[0].Layers[0]' manifest.json)" usr/local/bin
 install usr/local/bin/kubernetes /usr/bin/kubelet
 ln /usr/bin/kubelet /usr/bin/kubeadm
-ln /usr/bin/kubelet /usr/bin/kubectl
-find usr/local/bin -name '*-cni' -exec cp {} /opt/cni/bin ';'`
+ln /usr/bin/kubelet /usr/bin/kubectl`
 
 // nodeLikeKinds returns a node image of the binaries that are compiled here, laid out as kind lays out its own.
 func nodeLikeKinds(t *testing.T, b *images.Builder) string {
