@@ -19,7 +19,7 @@ import (
 // because a release gets only corrections, and replaced versions cannot be downloaded any more. The
 // release is pinned, and `pawskind images sbom` lists the installed versions.
 var suites = []string{
-	"debian:trixie-slim", "debian:bookworm-slim", "debian:${SUITE}-slim", "scratch",
+	"debian:trixie-slim", "debian:bookworm-slim", "debian:forky-slim", "debian:${SUITE}-slim", "scratch",
 }
 
 // builderImages start the names of images that pawskind builds from internal/noregistry/bases, or replaces by one of
