@@ -142,5 +142,5 @@ events_logger = "file"
 relaxed = ["`+shared+`/ocirt"]
 `)
 	// Podman has no daemon, so it needs the tools for its networks.
-	return newUser(t, "admin", "podman", "nft", "iptables", "ip", "nsenter")
+	return newUser(t, "admin", "podman", "nft", "iptables", "ip", "nsenter").with("PODMAN_IGNORE_CGROUPSV1_WARNING=1")
 }
