@@ -181,8 +181,11 @@ func TestEnsure_BuildsImagesThatRun(t *testing.T) {
 			require.NoError(t, err)
 			require.Regexp(t, `^pawskind\.invalid/fixtures/`+f.app.Name+`:[0-9a-f]{12}$`, image.Ref)
 
+			var shown strings.Builder
+			b.Progress = progress.New(&shown, progress.Style{})
 			again, err := b.Ensure(t.Context(), f.app)
 			require.NoError(t, err)
+			require.NotContains(t, shown.String(), "building")
 			require.Equal(t, image, again)
 
 			user := strconv.FormatInt(image.User, 10)

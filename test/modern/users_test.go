@@ -112,7 +112,8 @@ func testPodman(t *testing.T) {
 	p.workDay(t)
 	p.up(t)
 	p.requireOrders(t, "saved")
-	limit := p.run(t, "podman", "exec", p.node, "sh", "-c", "cat /sys/fs/cgroup/pids.max /sys/fs/cgroup/pids/pids.max; :")
+	limit := p.run(t, "podman", "exec", p.node, "sh", "-c",
+		"cat /sys/fs/cgroup/pids.max 2>/dev/null || cat /sys/fs/cgroup/pids/pids.max")
 	require.Regexp(t, "(?m)^max$", limit, "a node can have any number of threads")
 	p.remove(t)
 }
