@@ -837,8 +837,9 @@ spec:
                       minimum: 1
                       type: integer
                     delay:
-                      description: Delay is what a Delay adds to each packet; 100ms
-                        when empty.
+                      description: |-
+                        Delay is what a Delay adds to each packet, 100ms when empty; or how far a
+                        Lag lets the replica fall behind, 2s when empty.
                       type: string
                     direction:
                       description: Direction is which packets a Partition drops; Both
@@ -873,6 +874,12 @@ spec:
                       - FillDisk
                       - Memory
                       - Delay
+                      - Reset
+                      - Silence
+                      - ReadOnly
+                      - MovedName
+                      - LostReply
+                      - Lag
                       type: string
                     name:
                       description: Name identifies the fault in the environment.
@@ -900,8 +907,16 @@ spec:
                     rule: self.kind == 'Partition' || !has(self.direction)
                   - message: cpuPercent is for a Throttle only
                     rule: self.kind == 'Throttle' || !has(self.cpuPercent)
-                  - message: delay is for a Delay only
-                    rule: self.kind == 'Delay' || !has(self.delay)
+                  - message: delay is for a Delay or a Lag only
+                    rule: self.kind in ['Delay', 'Lag'] || !has(self.delay)
+                  - message: the target of this fault is postgres/leader or redis/master
+                    rule: '!(self.kind in [''Reset'', ''Silence'', ''ReadOnly'', ''MovedName'',
+                      ''LostReply'']) || self.target in [''postgres/leader'', ''redis/master'']'
+                  - message: the target of a Lag is a replica of PostgreSQL, such
+                      as postgres/replicas
+                    rule: self.kind != 'Lag' || self.target.startsWith('postgres/')
+                  - message: a Reset is done once and has no duration
+                    rule: self.kind != 'Reset' || !has(self.duration)
                   - message: Kill and Crash are done once and have no duration
                     rule: '!(self.kind in [''Kill'', ''Crash'']) || !has(self.duration)'
                   - message: allProcesses is for a Crash only
@@ -2074,6 +2089,12 @@ spec:
                       - FillDisk
                       - Memory
                       - Delay
+                      - Reset
+                      - Silence
+                      - ReadOnly
+                      - MovedName
+                      - LostReply
+                      - Lag
                       type: string
                     message:
                       description: Message explains the state.
@@ -2082,8 +2103,9 @@ spec:
                       description: Name, Kind and Target are the spec's.
                       type: string
                     peerIPs:
-                      description: PeerIPs are the addresses that a Partition cuts
-                        off; empty for everything.
+                      description: |-
+                        PeerIPs are the addresses that a Partition cuts off; empty for everything.
+                        For ReadOnly they are the replicas, and for MovedName the new address.
                       items:
                         type: string
                       type: array
@@ -2118,6 +2140,14 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                       x-kubernetes-list-type: map
+                    sparedIPs:
+                      description: |-
+                        SparedIPs are the addresses that a fault of a database's clients leaves
+                        alone: those of the members and of the operator.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     startedAt:
                       description: StartedAt is when the fault began.
                       format: date-time

@@ -51,7 +51,9 @@ func (r *Reconciler) faultTargets(ctx context.Context, s *scope) (fault.World, e
 		return fault.World{}, fmt.Errorf("list the pods: %w", err)
 	}
 	w := fault.World{Pods: list.Items, EtcdLeader: etcdLeader(s)}
-	if slices.ContainsFunc(s.env.Spec.Chaos, func(f v1alpha1.FaultSpec) bool { return f.Target == fault.Operator }) {
+	if slices.ContainsFunc(s.env.Spec.Chaos, func(f v1alpha1.FaultSpec) bool {
+		return f.Target == fault.Operator || fault.ConcernsClients(f.Kind)
+	}) {
 		operator, err := r.operatorPods(ctx)
 		if err != nil {
 			return fault.World{}, err

@@ -3,7 +3,7 @@ package v1alpha1
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // FaultKind is the kind of a fault.
-// +kubebuilder:validation:Enum=Kill;Crash;Freeze;Partition;Throttle;FillDisk;Memory;Delay
+// +kubebuilder:validation:Enum=Kill;Crash;Freeze;Partition;Throttle;FillDisk;Memory;Delay;Reset;Silence;ReadOnly;MovedName;LostReply;Lag
 type FaultKind string
 
 const (
@@ -23,6 +23,18 @@ const (
 	FaultMemory FaultKind = "Memory"
 	// FaultDelay delays the pod's packets, where the kernel has netem.
 	FaultDelay FaultKind = "Delay"
+	// FaultReset resets the connections of a database's clients. It happens once.
+	FaultReset FaultKind = "Reset"
+	// FaultSilence drops the packets of the open connections of a database's clients. New connections work.
+	FaultSilence FaultKind = "Silence"
+	// FaultReadOnly resets the connections of a database's clients. Those that they open within 5 s stay on a replica.
+	FaultReadOnly FaultKind = "ReadOnly"
+	// FaultMovedName gives the names of the leader another address in the pods of apps. The old one no longer answers.
+	FaultMovedName FaultKind = "MovedName"
+	// FaultLostReply resets a connection between the commit and its reply, once for each distinct write.
+	FaultLostReply FaultKind = "LostReply"
+	// FaultLag lets a PostgreSQL replica lag. Commits do not wait for it.
+	FaultLag FaultKind = "Lag"
 )
 
 // FaultDirection is which packets a partition drops, as the target sees them.
@@ -43,7 +55,10 @@ const (
 // +kubebuilder:validation:XValidation:rule="self.kind == 'Partition' || !has(self.from)",message="from is for a Partition only"
 // +kubebuilder:validation:XValidation:rule="self.kind == 'Partition' || !has(self.direction)",message="direction is for a Partition only"
 // +kubebuilder:validation:XValidation:rule="self.kind == 'Throttle' || !has(self.cpuPercent)",message="cpuPercent is for a Throttle only"
-// +kubebuilder:validation:XValidation:rule="self.kind == 'Delay' || !has(self.delay)",message="delay is for a Delay only"
+// +kubebuilder:validation:XValidation:rule="self.kind in ['Delay', 'Lag'] || !has(self.delay)",message="delay is for a Delay or a Lag only"
+// +kubebuilder:validation:XValidation:rule="!(self.kind in ['Reset', 'Silence', 'ReadOnly', 'MovedName', 'LostReply']) || self.target in ['postgres/leader', 'redis/master']",message="the target of this fault is postgres/leader or redis/master"
+// +kubebuilder:validation:XValidation:rule="self.kind != 'Lag' || self.target.startsWith('postgres/')",message="the target of a Lag is a replica of PostgreSQL, such as postgres/replicas"
+// +kubebuilder:validation:XValidation:rule="self.kind != 'Reset' || !has(self.duration)",message="a Reset is done once and has no duration"
 // +kubebuilder:validation:XValidation:rule="!(self.kind in ['Kill', 'Crash']) || !has(self.duration)",message="Kill and Crash are done once and have no duration"
 // +kubebuilder:validation:XValidation:rule="self.kind == 'Crash' || !has(self.allProcesses)",message="allProcesses is for a Crash only"
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a fault cannot be changed: remove it and declare another"
@@ -83,7 +98,8 @@ type FaultSpec struct {
 	// +optional
 	CPUPercent *int32 `json:"cpuPercent,omitempty"`
 
-	// Delay is what a Delay adds to each packet; 100ms when empty.
+	// Delay is what a Delay adds to each packet, 100ms when empty; or how far a
+	// Lag lets the replica fall behind, 2s when empty.
 	// +optional
 	Delay *metav1.Duration `json:"delay,omitempty"`
 
@@ -135,9 +151,15 @@ type FaultStatus struct {
 	// +optional
 	Pods []FaultPod `json:"pods,omitempty"`
 	// PeerIPs are the addresses that a Partition cuts off; empty for everything.
+	// For ReadOnly they are the replicas, and for MovedName the new address.
 	// +listType=atomic
 	// +optional
 	PeerIPs []string `json:"peerIPs,omitempty"`
+	// SparedIPs are the addresses that a fault of a database's clients leaves
+	// alone: those of the members and of the operator.
+	// +listType=atomic
+	// +optional
+	SparedIPs []string `json:"sparedIPs,omitempty"`
 	// StartedAt is when the fault began.
 	// +optional
 	StartedAt *metav1.MicroTime `json:"startedAt,omitempty"`

@@ -454,6 +454,11 @@ func (in *FaultStatus) DeepCopyInto(out *FaultStatus) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.SparedIPs != nil {
+		in, out := &in.SparedIPs, &out.SparedIPs
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.StartedAt != nil {
 		in, out := &in.StartedAt, &out.StartedAt
 		*out = (*in).DeepCopy()

@@ -4,6 +4,7 @@
 package main
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"net"
@@ -27,6 +28,7 @@ import (
 	"github.com/paws360/pawskind/internal/allports"
 	"github.com/paws360/pawskind/internal/dockerdns"
 	"github.com/paws360/pawskind/internal/fault/inject"
+	"github.com/paws360/pawskind/internal/fault/tap"
 	"github.com/paws360/pawskind/internal/fault/watch"
 	"github.com/paws360/pawskind/internal/logs/collect"
 	"github.com/paws360/pawskind/internal/traces/receive"
@@ -91,6 +93,13 @@ func run() error {
 	}
 	if err := watcher.SetupWithManager(mgr); err != nil {
 		return fmt.Errorf("set up the watch: %w", err)
+	}
+	orders, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", tap.OrderPort))
+	if err == nil {
+		err = mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return pods.ServeOrders(ctx, orders) }))
+	}
+	if err != nil {
+		return fmt.Errorf("set up the orders of drills: %w", err)
 	}
 	ports := &allports.Watcher{Reader: mgr.GetClient(), Network: "/proc/1/ns/net"}
 	if err := ports.SetupWithManager(mgr); err != nil {

@@ -51,10 +51,16 @@ carry them out. A fault lasts until you restore it, or for --duration.`,
 func (r *root) fault(kind v1alpha1.FaultKind) *cobra.Command {
 	o := declare.Options{Kind: kind}
 	word := fault.Command(kind)
+	example := "postgres/leader\n  pawskind chaos " + word + " etcd/2 --yes"
+	if fault.ConcernsClients(kind) || kind == v1alpha1.FaultMovedName {
+		example = "postgres/leader\n  pawskind chaos " + word + " redis/master --yes"
+	} else if kind == v1alpha1.FaultLag {
+		example = "postgres/replicas --delay 5s"
+	}
 	c := &cobra.Command{
 		Use: word + " TARGET", Args: arguments(cobra.ExactArgs(1)),
 		Short:             "Fault: " + fault.Effect(kind),
-		Example:           "  pawskind chaos " + word + " postgres/leader\n  pawskind chaos " + word + " etcd/2 --yes",
+		Example:           "  pawskind chaos " + word + " " + example,
 		ValidArgsFunction: cobra.FixedCompletions(fault.Targets(), cobra.ShellCompDirectiveNoFileComp),
 		RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 			o.Target = args[0]
@@ -64,7 +70,7 @@ func (r *root) fault(kind v1alpha1.FaultKind) *cobra.Command {
 	f := c.Flags()
 	f.StringVar(&o.Name, "fault-name", "", "name of the fault (default: from kind and target)")
 	switch kind {
-	case v1alpha1.FaultKill:
+	case v1alpha1.FaultKill, v1alpha1.FaultReset:
 		return c
 	case v1alpha1.FaultCrash:
 		f.BoolVar(&o.AllProcesses, "all-processes", false, "kill every process of the container, not only the server")
@@ -76,6 +82,8 @@ func (r *root) fault(kind v1alpha1.FaultKind) *cobra.Command {
 		f.Int32Var(&o.CPU, "cpu", 5, "percent of one core that remains")
 	case v1alpha1.FaultDelay:
 		f.DurationVar(&o.Delay, "delay", 100*time.Millisecond, "delay of each packet")
+	case v1alpha1.FaultLag:
+		f.DurationVar(&o.Delay, "delay", 2*time.Second, "how far the replica falls behind")
 	}
 	f.DurationVar(&o.Duration, "duration", 0, "end the fault after this time")
 	return c

@@ -133,7 +133,7 @@ spec:
           hostPath:
             path: /var/log
 ---
-# Agents accept no connections.
+# Agents accept no connections from pods. A drill reaches them by port forwarding.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -24,7 +24,7 @@ type FaultKind struct {
 // faultKinds returns the faults, the most common first.
 func faultKinds() []FaultKind {
 	var list []FaultKind
-	for _, kind := range fault.Kinds() {
+	for _, kind := range fault.PodKinds() {
 		list = append(list, FaultKind{fault.Command(kind), fault.Effect(kind), fault.Lasts(kind)})
 	}
 	return list
@@ -40,7 +40,7 @@ var allowed = []*regexp.Regexp{
 
 func faultWords() string {
 	var words []string
-	for _, kind := range fault.Kinds() {
+	for _, kind := range fault.PodKinds() {
 		words = append(words, fault.Command(kind))
 	}
 	return strings.Join(words, "|")

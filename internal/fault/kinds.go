@@ -1,6 +1,7 @@
 package fault
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -8,6 +9,12 @@ import (
 
 // Kinds returns all faults that can be declared, the most common first.
 func Kinds() []v1alpha1.FaultKind {
+	return append(PodKinds(), v1alpha1.FaultReset, v1alpha1.FaultSilence, v1alpha1.FaultReadOnly,
+		v1alpha1.FaultMovedName, v1alpha1.FaultLostReply, v1alpha1.FaultLag)
+}
+
+// PodKinds returns the faults that any pod can have. The others need a role of a database.
+func PodKinds() []v1alpha1.FaultKind {
 	return []v1alpha1.FaultKind{
 		v1alpha1.FaultKill, v1alpha1.FaultCrash, v1alpha1.FaultFreeze, v1alpha1.FaultPartition,
 		v1alpha1.FaultThrottle, v1alpha1.FaultMemory, v1alpha1.FaultFillDisk, v1alpha1.FaultDelay,
@@ -25,24 +32,38 @@ func Effect(kind v1alpha1.FaultKind) string {
 		v1alpha1.FaultMemory:    "allocate memory until the kernel kills a process of the container",
 		v1alpha1.FaultFillDisk:  "fill the member's volume",
 		v1alpha1.FaultDelay:     "delay the pod's packets",
+		v1alpha1.FaultReset:     "reset the connections of its clients, once",
+		v1alpha1.FaultSilence:   "drop the packets of its clients' open connections; new ones work",
+		v1alpha1.FaultReadOnly:  "leave its clients on a read-only server until they connect again",
+		v1alpha1.FaultMovedName: "give its host names another address; the old one no longer answers",
+		v1alpha1.FaultLostReply: "commit each distinct write once without a reply",
+		v1alpha1.FaultLag:       "let a PostgreSQL replica lag",
 	}[kind]
 }
 
 // Lasts reports whether a fault lasts until it is undone. The others happen once.
 func Lasts(kind v1alpha1.FaultKind) bool {
 	switch kind {
-	case v1alpha1.FaultKill, v1alpha1.FaultCrash, v1alpha1.FaultMemory:
+	case v1alpha1.FaultKill, v1alpha1.FaultCrash, v1alpha1.FaultMemory, v1alpha1.FaultReset:
 		return false
 	}
 	return true
 }
 
-// Command returns the name of a fault on the command line.
-func Command(kind v1alpha1.FaultKind) string {
-	if kind == v1alpha1.FaultFillDisk {
-		return "fill-disk"
+// ConcernsClients reports whether a fault changes only what the clients of a database see.
+func ConcernsClients(kind v1alpha1.FaultKind) bool {
+	switch kind {
+	case v1alpha1.FaultReset, v1alpha1.FaultSilence, v1alpha1.FaultReadOnly, v1alpha1.FaultLostReply:
+		return true
 	}
-	return strings.ToLower(string(kind))
+	return false
+}
+
+var wordStart = regexp.MustCompile(`\B[A-Z]`)
+
+// Command returns the name of a fault on the command line, such as fill-disk.
+func Command(kind v1alpha1.FaultKind) string {
+	return strings.ToLower(wordStart.ReplaceAllString(string(kind), "-$0"))
 }
 
 // Targets returns an example of every form of target.

@@ -108,7 +108,20 @@ func (s Situation) begin(spec v1alpha1.FaultSpec) v1alpha1.FaultStatus {
 		status.Message = "the peers of the partition are not running"
 		return status
 	}
-	status.Pods = pods
+	if status.Pods = pods; spec.Kind == v1alpha1.FaultMovedName { // the names move in the pods of the apps
+		status.Pods, status.PeerIPs = s.World.apps(), PeerIPs([]string{spec.Target}, s.World)
+		if pods = status.Pods; len(pods) == 0 {
+			status.Message = "no app runs in the cluster"
+			return status
+		}
+	}
+	if spec.Kind == v1alpha1.FaultReadOnly {
+		database, _, _ := strings.Cut(spec.Target, "/")
+		status.PeerIPs = PeerIPs([]string{database + "/" + roleReplicas}, s.World)
+	}
+	if ConcernsClients(spec.Kind) {
+		status.SparedIPs = Spared(s.World.Pods)
+	}
 	now := metav1.NewMicroTime(s.Now)
 	status.StartedAt = &now
 	if spec.Duration != nil {
@@ -135,6 +148,9 @@ func (s Situation) continueFault(spec v1alpha1.FaultSpec, status v1alpha1.FaultS
 	}
 	// Peers that restart with a new address stay cut off.
 	status.PeerIPs = union(status.PeerIPs, PeerIPs(spec.From, s.World))
+	if ConcernsClients(spec.Kind) {
+		status.SparedIPs = Spared(s.World.Pods)
+	}
 	status = s.fromAgents(status)
 	switch status.State {
 	case v1alpha1.FaultPending:

@@ -144,3 +144,55 @@ func PeerIPs(targets []string, w World) []string {
 	slices.Sort(ips)
 	return slices.Compact(ips)
 }
+
+// apps returns the running pods of the apps.
+func (w World) apps() (list []v1alpha1.FaultPod) {
+	for i := range w.Pods {
+		pod := &w.Pods[i]
+		if isApp(pod) && pod.Labels[naming.LabelRelay] == "" && pod.Status.Phase == corev1.PodRunning &&
+			pod.DeletionTimestamp.IsZero() {
+			list = append(list, faultPod(pod))
+		}
+	}
+	slices.SortFunc(list, func(a, b v1alpha1.FaultPod) int { return strings.Compare(a.Name, b.Name) })
+	return list
+}
+
+func isApp(pod *corev1.Pod) bool { return pod.Labels[naming.LabelTier] == naming.TierApp }
+
+// Spared returns the addresses of the pods that are not apps. Faults of a database's clients leave them alone.
+func Spared(pods []corev1.Pod) (ips []string) {
+	for i := range pods {
+		if pod := &pods[i]; !isApp(pod) && pod.Status.PodIP != "" && pod.Status.Phase == corev1.PodRunning {
+			ips = append(ips, pod.Status.PodIP)
+		}
+	}
+	slices.Sort(ips)
+	return ips
+}
+
+// LeaderServices returns the Services that lead to the leader or master of a database.
+func LeaderServices(env *v1alpha1.PawsEnvironment, database string) []string {
+	service, target := naming.ServicePatroniLeader, v1alpha1.ToPostgresLeader
+	if database == naming.Redis {
+		service, target = naming.ServiceRedisMaster, v1alpha1.ToRedisMaster
+	}
+	names := []string{service}
+	for _, r := range env.Spec.Routes {
+		// A route with other ports cannot move to the leader's pod.
+		if !slices.ContainsFunc(r.Ports, func(p v1alpha1.RoutePortSpec) bool {
+			return p.To != target || p.Port != naming.PortPostgres && p.Port != naming.PortRedis
+		}) {
+			names = append(names, naming.RouteService(r.Name))
+		}
+	}
+	return names
+}
+
+// ServiceHosts returns the host names of Services.
+func ServiceHosts(namespace string, services []string) (hosts []string) {
+	for _, name := range services {
+		hosts = append(hosts, name+"."+namespace+".svc")
+	}
+	return hosts
+}

@@ -93,6 +93,9 @@ func Meaning(
 // Describe says what a fault does to the pods that its target means.
 func Describe(f v1alpha1.FaultSpec, meaning string) string {
 	what := strings.ToLower(string(f.Kind)) + " " + f.Target
+	if !slices.Contains(fault.PodKinds(), f.Kind) {
+		what = "inject " + fault.Command(f.Kind) + " into " + f.Target
+	}
 	if meaning != f.Target {
 		what += " (now " + meaning + ")"
 	}

@@ -12,6 +12,9 @@ import (
 // announce writes a line into the log of the pod's server, so that injected faults can be
 // distinguished from real ones. It never blocks: if the pipe is full, the line is dropped.
 func (n *Node) announce(f Fault, p pod, what string) {
+	if f.Pod == "" { // a drill reports its faults itself
+		return
+	}
 	parts := strings.Split(f.ID, "/")
 	line := fmt.Sprintf("pawskind: fault %s %s: %s %s\n", parts[max(0, len(parts)-2)], what, f.Kind, f.Pod)
 	for _, proc := range p.processes {

@@ -24,6 +24,14 @@ const (
 	KindFillDisk  = "fill-disk"
 	KindMemory    = "memory"
 	KindDelay     = "delay"
+	KindReset     = "reset"
+	KindSilence   = "silence"
+	KindReadOnly  = "read-only"
+	KindMovedName = "moved-name"
+	KindLostReply = "lost-reply"
+	KindLag       = "lag"
+	// KindIntercept only leads a database's clients through a tap, for a drill.
+	KindIntercept = "intercept"
 )
 
 // States of a fault.
@@ -46,7 +54,8 @@ type Fault struct {
 	// Process is the server that a crash kills: the oldest process with that name, or the
 	// container's first process if empty.
 	Process string
-	// Peers are the addresses that a partition blocks; empty means all.
+	// Peers are the addresses that a partition blocks; empty means all. For read-only, the first one is the replica, and
+	// for a moved name the new address.
 	Peers []string
 	// Direction of a partition from the pod's point of view: both, in or out.
 	Direction string
@@ -54,8 +63,13 @@ type Fault struct {
 	CPUPercent int
 	// Path is the mount path of the volume to fill.
 	Path string
-	// DelayMillis is the delay of every packet; 0 means 100.
+	// DelayMillis is the delay of every packet, or the lag of a replica; 0 means the default.
 	DelayMillis int
+	// Database is the one whose clients a fault concerns, and Spared are the addresses that are not clients.
+	Database string   `json:",omitempty"`
+	Spared   []string `json:",omitempty"`
+	// Services are the host names that move.
+	Services []string `json:",omitempty"`
 }
 
 // Status is the result of a fault.
@@ -79,6 +93,8 @@ type Node struct {
 	swept bool
 	// open has the faults that end automatically with this process.
 	open map[string]io.Closer
+	// declared are the faults of the last call of Reconcile, and ordered those of a running drill.
+	declared, ordered []Fault
 }
 
 // executor injects one kind of fault. Both methods are idempotent.
@@ -92,6 +108,8 @@ type executor interface {
 var executors = map[string]executor{
 	KindFreeze: freezer{}, KindCrash: crasher{}, KindPartition: partitioner{}, KindThrottle: throttler{},
 	KindFillDisk: filler{}, KindMemory: presser{}, KindDelay: delayer{},
+	KindReset: resetter{}, KindSilence: interceptor{}, KindReadOnly: interceptor{}, KindLostReply: interceptor{},
+	KindIntercept: interceptor{}, KindMovedName: mover{}, KindLag: lagger{},
 }
 
 // Reconcile injects and undoes faults until exactly the wanted ones are active on this node. The
@@ -99,6 +117,7 @@ var executors = map[string]executor{
 func (n *Node) Reconcile(ctx context.Context, want []Fault) []Status {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.declared = want
 	statuses, err := n.reconcile(ctx, want)
 	if err != nil { // the state of the node is unknown, which affects every fault
 		for _, f := range want {
@@ -112,7 +131,7 @@ func (n *Node) Reconcile(ctx context.Context, want []Fault) []Status {
 func (n *Node) RestoreAll(ctx context.Context) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.swept = false
+	n.swept, n.declared, n.ordered = false, nil, nil
 	statuses, err := n.reconcile(ctx, nil)
 	if !n.swept {
 		err = errors.Join(err, errors.New("the check for faults left behind failed"))
@@ -124,6 +143,7 @@ func (n *Node) RestoreAll(ctx context.Context) error {
 }
 
 func (n *Node) reconcile(ctx context.Context, want []Fault) ([]Status, error) {
+	want = slices.Concat(want, n.ordered)
 	active, err := n.load()
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/fault"
 	"github.com/paws360/pawskind/internal/fault/inject"
 )
 
@@ -56,7 +57,7 @@ func onNode(
 			continue
 		}
 		f := inject.Fault{
-			ID: id(env, spec.Name, pod.Name), Kind: kinds[spec.Kind],
+			ID: id(env, spec.Name, pod.Name), Kind: fault.Command(spec.Kind),
 			PodUID: pod.UID, Namespace: env.Namespace, Pod: pod.Name, Container: pod.Container,
 			Process: processes[strings.Split(spec.Target, "/")[0]],
 			Peers:   status.PeerIPs, Direction: strings.ToLower(string(spec.Direction)),
@@ -64,6 +65,11 @@ func onNode(
 		}
 		if f.Direction == "" {
 			f.Direction = "both"
+		}
+		if database, _, _ := strings.Cut(spec.Target, "/"); fault.ConcernsClients(spec.Kind) {
+			f.Database, f.Spared = database, status.SparedIPs
+		} else if spec.Kind == v1alpha1.FaultMovedName {
+			f.Services = fault.ServiceHosts(env.Namespace, fault.LeaderServices(env, database))
 		}
 		if spec.AllProcesses {
 			f.Process = "" // kills the container's first process, which ends all others
@@ -77,13 +83,6 @@ func onNode(
 		list = append(list, f)
 	}
 	return list
-}
-
-// kinds maps the API's kinds to those of package inject.
-var kinds = map[v1alpha1.FaultKind]string{
-	v1alpha1.FaultCrash: "crash", v1alpha1.FaultFreeze: "freeze", v1alpha1.FaultPartition: "partition",
-	v1alpha1.FaultThrottle: "throttle", v1alpha1.FaultFillDisk: "fill-disk", v1alpha1.FaultMemory: "memory",
-	v1alpha1.FaultDelay: "delay",
 }
 
 // processes maps components to their server processes. The main process of an app has no fixed

@@ -501,6 +501,12 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: sparedIPs
+      type:
+        list:
+          elementType:
+            scalar: string
+          elementRelationship: atomic
     - name: startedAt
       type:
         namedType: io.k8s.apimachinery.pkg.apis.meta.v1.MicroTime

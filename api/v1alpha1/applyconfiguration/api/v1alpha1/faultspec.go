@@ -28,7 +28,8 @@ type FaultSpecApplyConfiguration struct {
 	Direction *apiv1alpha1.FaultDirection `json:"direction,omitempty"`
 	// CPUPercent is the share of one core that a Throttle leaves; 5 when empty.
 	CPUPercent *int32 `json:"cpuPercent,omitempty"`
-	// Delay is what a Delay adds to each packet; 100ms when empty.
+	// Delay is what a Delay adds to each packet, 100ms when empty; or how far a
+	// Lag lets the replica fall behind, 2s when empty.
 	Delay *v1.Duration `json:"delay,omitempty"`
 	// AllProcesses makes a Crash kill every process of the container, which
 	// restarts it.

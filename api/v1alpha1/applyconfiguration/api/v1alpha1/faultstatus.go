@@ -23,7 +23,11 @@ type FaultStatusApplyConfiguration struct {
 	// Pods are the pods that the target named when the fault began.
 	Pods []FaultPodApplyConfiguration `json:"pods,omitempty"`
 	// PeerIPs are the addresses that a Partition cuts off; empty for everything.
+	// For ReadOnly they are the replicas, and for MovedName the new address.
 	PeerIPs []string `json:"peerIPs,omitempty"`
+	// SparedIPs are the addresses that a fault of a database's clients leaves
+	// alone: those of the members and of the operator.
+	SparedIPs []string `json:"sparedIPs,omitempty"`
 	// StartedAt is when the fault began.
 	StartedAt *v1.MicroTime `json:"startedAt,omitempty"`
 	// EndsAt is when it ends.
@@ -95,6 +99,16 @@ func (b *FaultStatusApplyConfiguration) WithPods(values ...*FaultPodApplyConfigu
 func (b *FaultStatusApplyConfiguration) WithPeerIPs(values ...string) *FaultStatusApplyConfiguration {
 	for i := range values {
 		b.PeerIPs = append(b.PeerIPs, values[i])
+	}
+	return b
+}
+
+// WithSparedIPs adds the given value to the SparedIPs field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the SparedIPs field.
+func (b *FaultStatusApplyConfiguration) WithSparedIPs(values ...string) *FaultStatusApplyConfiguration {
+	for i := range values {
+		b.SparedIPs = append(b.SparedIPs, values[i])
 	}
 	return b
 }

@@ -1,0 +1,152 @@
+package tap
+
+import (
+	"net"
+	"net/netip"
+
+	"github.com/paws360/pawskind/internal/naming"
+)
+
+// link is a connection of a client with the one to the server that serves it.
+type link struct {
+	tap     *Tap
+	client  net.Conn
+	peer    netip.AddrPort
+	from    string
+	address string
+	dialect dialect
+
+	// The tap's lock guards the rest.
+	server net.Conn
+	state  State
+	// withheld is set if a reply was dropped because the link is silent.
+	withheld, ended bool
+}
+
+func newLink(t *Tap, client net.Conn, from netip.AddrPort) *link {
+	peer := netip.AddrPortFrom(from.Addr().Unmap(), from.Port())
+	l := &link{tap: t, client: client, peer: peer, from: peer.Addr().String(), address: t.Server, state: Live}
+	if t.Database == naming.Postgres {
+		l.dialect = newPostgres()
+	} else {
+		l.dialect = &redis{duties: map[string]bool{}}
+	}
+	return l
+}
+
+// reset closes a connection with an RST, as a restarted machine or a load balancer does.
+func reset(c net.Conn) {
+	if tcp, ok := c.(*net.TCPConn); ok {
+		_ = tcp.SetLinger(0) // otherwise it ends with a FIN
+	}
+	_ = c.Close()
+}
+
+// closeServer and cut need the tap's lock.
+func (l *link) closeServer() {
+	if l.ended = true; l.server != nil {
+		_ = l.server.Close()
+	}
+}
+
+func (l *link) cut() {
+	reset(l.client)
+	l.closeServer()
+}
+
+func (l *link) locked(do func()) {
+	l.tap.mu.Lock()
+	defer l.tap.mu.Unlock()
+	do()
+}
+
+func (l *link) silent() (silent bool) {
+	l.locked(func() { silent = l.state == Silent })
+	return silent
+}
+
+// run serves the link until its client closes it. A silent link stays open for that long.
+func (l *link) run() {
+	defer l.tap.remove(l)
+	defer l.locked(l.cut)
+	client := newEnd(l.client)
+	server, err := l.connect()
+	if err == nil {
+		client, server, err = l.tap.handshake(client, server)
+	}
+	if err != nil {
+		if l.silent() {
+			l.locked(func() { l.withheld = true })
+			_, _ = client.in.Discard(1 << 30)
+		}
+		return
+	}
+	replied := make(chan struct{})
+	go func() {
+		defer close(replied)
+		if l.passReplies(&stream{in: server.in, out: client}); !l.silent() {
+			_ = client.Close()
+		}
+	}()
+	if l.passRequests(&stream{in: client.in, out: server}) && !l.silent() {
+		if half, ok := server.Conn.(interface{ CloseWrite() error }); ok && half.CloseWrite() == nil {
+			<-replied // the client can still wait for the replies to its last requests
+		}
+	}
+}
+
+func (l *link) connect() (end, error) {
+	server, err := l.tap.Dial(l.address)
+	if err != nil {
+		return end{}, err
+	}
+	l.locked(func() {
+		if l.server = server; l.ended {
+			l.closeServer()
+		}
+	})
+	return newEnd(server), nil
+}
+
+// passRequests passes the client's messages on. It reports whether the client has ended the connection.
+func (l *link) passRequests(s *stream) bool {
+	for {
+		commits, err := l.dialect.readRequest(s)
+		if err != nil {
+			return true
+		}
+		if l.tap.aims(l, commits, BeforeCommit, true) {
+			return false
+		}
+		if s.in.Buffered() == 0 {
+			_ = s.flush() // passReplies notices that the server has gone
+		}
+	}
+}
+
+// passReplies passes the server's messages on. Those that announce a write that is aimed at wait for its outcome.
+func (l *link) passReplies(s *stream) {
+	holding := false
+	for {
+		r, err := l.dialect.readReply(s)
+		if r.done {
+			l.tap.count(l, r)
+		}
+		if l.silent() {
+			l.locked(func() { l.withheld = l.withheld || s.held.Len() > 0 })
+			return
+		}
+		if err != nil {
+			_ = s.flush() // such as the reason why the server ends the session
+			return
+		}
+		if l.tap.aims(l, r.committed, AfterCommit, true) {
+			l.locked(l.cut)
+			return
+		}
+		holding = !r.done && (holding || l.tap.aims(l, r.announces, AfterCommit, false))
+		if !holding && s.in.Buffered() == 0 && s.flush() != nil {
+			return
+		}
+	}
+}

@@ -1,0 +1,88 @@
+package tap
+
+import (
+	"bufio"
+	"bytes"
+	"io"
+)
+
+// spillSize is the most that a stream holds back, and keepSize the most of a value that it parses.
+const (
+	spillSize = 256 << 10
+	keepSize  = 16 << 10
+)
+
+// stream is one direction of a connection. What is read stays held until flush, so that a cut can drop it. Of a large
+// message only the end is held, which still keeps the receiver from acting on it.
+type stream struct {
+	in   *bufio.Reader
+	out  io.Writer
+	held bytes.Buffer
+}
+
+func (s *stream) hold(data []byte) {
+	if s.held.Len() > spillSize {
+		_ = s.flush() // the next flush fails, too
+	}
+	s.held.Write(data)
+}
+
+func (s *stream) flush() error {
+	if s.held.Len() == 0 {
+		return nil
+	}
+	_, err := s.out.Write(s.held.Bytes())
+	s.held.Reset()
+	return err
+}
+
+// take reads a number of bytes, and returns the first keepSize of them.
+func (s *stream) take(size int) ([]byte, error) {
+	var kept []byte
+	for size > 0 {
+		chunk, err := s.in.Peek(min(size, s.in.Size()))
+		if err != nil {
+			return nil, err
+		}
+		kept = append(kept, chunk[:min(len(chunk), keepSize-len(kept))]...)
+		s.hold(chunk)
+		size -= len(chunk)
+		_, _ = s.in.Discard(len(chunk)) // they are buffered
+	}
+	return kept, nil
+}
+
+// line reads a line, and returns its beginning without the line break.
+func (s *stream) line() (string, error) {
+	var kept []byte
+	for {
+		chunk, err := s.in.ReadSlice('\n')
+		kept = append(kept, chunk[:min(len(chunk), keepSize-len(kept))]...)
+		s.hold(chunk)
+		if err != bufio.ErrBufferFull { //nolint:errorlint // ReadSlice does not wrap it
+			return string(bytes.TrimRight(kept, "\r\n")), err
+		}
+	}
+}
+
+// dialect follows one connection in the protocol of a database. Requests and replies are read concurrently.
+type dialect interface {
+	// readRequest reads a message of the client, and returns the name of the write that it commits, if any.
+	readRequest(*stream) (commits string, err error)
+	readReply(*stream) (reply, error)
+	// describe sets what only the protocol knows of a connection.
+	describe(*Connection)
+}
+
+// reply is what a message of the server means.
+type reply struct {
+	// announces is the write whose success the client may learn from this message.
+	announces string
+	// done is set if the message ends a request. The other fields then describe that request.
+	done, failed, readOnly bool
+	// committed is the write that it has committed, if that changed something.
+	committed   string
+	accumulates bool
+	// library is the name that the request has announced.
+	library string
+}

@@ -1,0 +1,119 @@
+package tap
+
+import (
+	"bufio"
+	"fmt"
+	"net"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+func listen(t *testing.T) net.Listener {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = listener.Close() })
+	return listener
+}
+
+// serve starts a server that answers each line with the same reply, and counts the lines.
+func serve(t *testing.T, answer string) (string, *atomic.Int32) {
+	listener, count := listen(t), &atomic.Int32{}
+	go func() {
+		for c, err := listener.Accept(); err == nil; c, err = listener.Accept() {
+			go func() {
+				defer func() { _ = c.Close() }()
+				for lines := bufio.NewScanner(c); lines.Scan(); {
+					count.Add(1)
+					_, _ = fmt.Fprint(c, answer)
+				}
+			}()
+		}
+	}()
+	return listener.Addr().String(), count
+}
+
+// open returns a tap before a server, and a function that connects a client to it.
+func open(t *testing.T, server string) (*Tap, func() net.Conn) {
+	tap := &Tap{
+		Database: "redis", Server: server, Now: time.Now,
+		Dial: func(address string) (net.Conn, error) { return net.Dial("tcp", address) },
+	}
+	listener := listen(t)
+	go tap.Serve(listener)
+	t.Cleanup(tap.Close)
+	return tap, func() net.Conn {
+		c, err := net.Dial("tcp", listener.Addr().String())
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = c.Close() })
+		return c
+	}
+}
+
+func ask(c net.Conn, command string) (string, error) {
+	if _, err := fmt.Fprint(c, command, "\r\n"); err != nil {
+		return "", err
+	}
+	return bufio.NewReader(c).ReadString('\r')
+}
+
+func TestAim_CutsOneWriteAtItsMoment(t *testing.T) {
+	for moment, carriedOut := range map[Moment]int32{BeforeCommit: 2, AfterCommit: 3} {
+		server, count := serve(t, ":1\r\n")
+		tap, connect := open(t, server)
+		tap.Aim(Aim{Write: "INCR visits", Moment: moment})
+		c := connect()
+		_, err := ask(c, "INCR other")
+		require.NoError(t, err)
+		_, err = ask(c, "INCR visits")
+		require.ErrorIs(t, err, syscall.ECONNRESET)
+		_, err = ask(connect(), "INCR visits")
+		require.NoError(t, err, "an aim hits once")
+		require.Equal(t, carriedOut, count.Load())
+		require.Equal(t, int(carriedOut)-1, tap.Facts().Clients["127.0.0.1"].Writes["INCR visits"].Count)
+		require.Equal(t, []Cut{{"127.0.0.1", "INCR visits"}}, tap.Facts().Cuts)
+	}
+}
+
+func TestSilence_ShowsWhichClientsWait(t *testing.T) {
+	server, count := serve(t, ":1\r\n")
+	tap, connect := open(t, server)
+	c := connect()
+	_, err := ask(c, "PING")
+	require.NoError(t, err)
+	require.Len(t, tap.Silence(nil), 1)
+	require.False(t, tap.Facts().Connections[0].Waiting)
+
+	failed := make(chan error)
+	go func() {
+		_, err := ask(c, "INCR visits")
+		failed <- err
+	}()
+	require.Eventually(t, func() bool { return tap.Facts().Connections[0].Waiting }, time.Minute, time.Millisecond)
+	tap.Heal()
+	require.ErrorIs(t, <-failed, syscall.ECONNRESET)
+	require.EqualValues(t, 1, count.Load())
+}
+
+func TestDemote_LeavesNewConnectionsOnTheReplica(t *testing.T) {
+	server, _ := serve(t, ":1\r\n")
+	replica, _ := serve(t, "-READONLY You can't write against a read only replica.\r\n")
+	tap, connect := open(t, server)
+	tap.Demote(replica, time.Hour, nil)
+	early := connect()
+	_, err := ask(early, "PING")
+	require.NoError(t, err)
+	tap.mu.Lock()
+	tap.replicaUntil = time.Now()
+	tap.mu.Unlock()
+
+	answer, _ := ask(connect(), "INCR visits")
+	require.Equal(t, ":1\r", answer)
+	answer, _ = ask(early, "INCR visits")
+	require.Contains(t, answer, "READONLY")
+	require.Equal(t, 2, tap.Facts().Clients["127.0.0.1"].ReadOnly)
+}
