@@ -253,6 +253,10 @@ test-faults: images node-image ## Run all end-to-end tests, also the slow ones: 
 	@hack/host/tools.sh
 	@PAWSKIND_SCENARIOS=all go test -count=1 -timeout 180m -v ./test/e2e
 
+.PHONY: test-defects
+test-defects: images node-image ## Run drill app on apps in four languages, with one defect each and with none: RUNS=5
+	@PAWSKIND_TEST_DEFECTS=1 go test -count=1 -timeout 240m -v ./test/defects $(FLAGS)
+
 .PHONY: test-security
 test-security: $(PAWSKIND) ## Run the attack matrix against your running stack
 	@go test -count=1 -timeout 10m -v ./test/security
@@ -310,7 +314,7 @@ soak: $(PAWSKIND) ## Kill the PostgreSQL leader repeatedly while clients write: 
 	@$(PAWSKIND) drill leader-kill --runs $(or $(RUNS),100) --yes $(FLAGS)
 
 .PHONY: bench
-bench: images node-image ## Measure starts, commands, idle use and the pipeline: RUNS=3, ONLY=dev or logs
+bench: images node-image ## Measure starts, commands, idle use and the pipeline: RUNS=3, ONLY=dev, logs or drill
 	@go run ./test/bench -runs $(or $(RUNS),3) $(if $(ONLY),-only $(ONLY))
 
 .PHONY: bench-security

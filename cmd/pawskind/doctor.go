@@ -17,8 +17,8 @@ func (r *root) doctor() *cobra.Command {
 port they listen, and what their logs say. For each problem it names the change.
 Errors in the log of an app that serves requests are warnings: the exit status is 0.
 
-With --failover, it moves the PostgreSQL leader and the Redis master while it sends
-requests to the apps, and reports failed requests and the longest gap.
+With --failover, it restarts the apps, breaks their connections to the databases, and
+reports whether they recover. That is the short form of pawskind drill app.
 
 With --platform, it tests this machine and its container engine instead. That needs no
 cluster, takes about half a minute, and removes all that it creates.`,
@@ -40,7 +40,7 @@ cluster, takes about half a minute, and removes all that it creates.`,
 			return app.Doctor(c.Context(), args)
 		}),
 	}
-	c.Flags().BoolVar(&failover, "failover", false, "move the database leaders while the apps get requests")
+	c.Flags().BoolVar(&failover, "failover", false, "test whether the apps recover from a failover")
 	c.Flags().BoolVar(&platform, "platform", false, "test what pawskind assumes about this machine")
 	return c
 }

@@ -74,7 +74,7 @@ var connectionRules = []logRule{
 		func(s subject, _ map[string]string) advice {
 			return advice{
 				cause:  "it still uses a connection to the database leader before a failover",
-				remedy: fmt.Sprintf("pawskind restart %s. To find the setting to change: pawskind doctor --failover", s.app.Name),
+				remedy: fmt.Sprintf("pawskind restart %s. To find the setting to change: pawskind drill app", s.app.Name),
 				passes: true,
 			}
 		},

@@ -94,7 +94,7 @@ func TestConnectionRules_WithRefusals(t *testing.T) {
 		"after a failover": {
 			"ERROR: cannot execute INSERT in a read-only transaction",
 			"it still uses a connection to the database leader before a failover: pawskind restart shop. " +
-				"To find the setting to change: pawskind doctor --failover",
+				"To find the setting to change: pawskind drill app",
 		},
 		"PostgreSQL starts": {
 			"FATAL: the database system is starting up",

@@ -17,6 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/drill"
+	"github.com/paws360/pawskind/internal/drill/appverdict"
 	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/images"
@@ -175,6 +176,15 @@ func TestContracts(t *testing.T) {
 		Name: "etcd", Ref: "pawskind.invalid/etcd:1", Document: json.RawMessage(`{"bomFormat":"CycloneDX"}`),
 		File: "sbom/etcd.cdx.json",
 	}}}))
+	silence := appverdict.Case{Kind: appverdict.Silence, Database: "postgres"}
+	t.Run("drill-app", contract("drill-app", "pawskind drill app -o json", appverdict.Result{
+		Scenario: "app", Verdict: appverdict.Failed, Began: time.Unix(1, 0), NotTested: []string{"lag"},
+		Apps: []*appverdict.App{{
+			Name: "api", Verdict: appverdict.Failed, Databases: []string{"postgres"},
+			Findings: []appverdict.Finding{{Kind: appverdict.Hung, Cause: appverdict.NoTimeout, Fault: silence}},
+			Trials:   []appverdict.Trial{{Case: silence, Verdict: appverdict.Failed}},
+		}},
+	}))
 	t.Run("drill", contract("drill", "pawskind drill SCENARIO -o json", drill.Result{
 		Scenario: "leader-kill", Title: "PostgreSQL leader killed", Environment: "paws360/paws360", Profile: "full",
 		Began: time.Unix(1, 0), Machine: "2 CPUs", Verdict: drill.Passed,

@@ -64,7 +64,12 @@ func (ui *UI) printDrill(out io.Writer, r drill.Result, files []string) {
 	if r.Problem() != nil {
 		mark = ui.Symbol("✗", "FAILED")
 	}
-	say("%s %s: %s, %d runs", mark, r.Title, r.Verdict, len(r.Runs))
+	runs := fmt.Sprintf("%d runs", len(r.Runs))
+	if len(r.Runs) == 1 {
+		runs = "1 run"
+	}
+	say("%s %s: %s, %s", mark, r.Title, r.Verdict, runs)
+	say("  This is about the databases. The app was not tested: pawskind drill app does that.")
 	say("")
 	table := [][]string{
 		{"SYSTEM", "ROUTE", "ACKNOWLEDGED", "LOST", "FAILED", "UNKNOWN", "GAP P50", "P95", "MAX", "ROUTING P95"},
@@ -132,6 +137,9 @@ func readinessLine(r drill.Result) string {
 	if worst.ReadyWithoutWrites+worst.UnreadyThoughWell > 0 {
 		ready = fmt.Sprintf("The condition Ready was wrong: True for %s without writes, not True for %s while healthy",
 			seconds(worst.ReadyWithoutWrites), seconds(worst.UnreadyThoughWell))
+	}
+	if worst.AppErrors+worst.AppRestarts == 0 {
+		return ready + "."
 	}
 	return fmt.Sprintf("%s. Application: %d errors after recovery, %d restarts.",
 		ready, worst.AppErrors, worst.AppRestarts)

@@ -1,4 +1,4 @@
-// Package doctor finds out why apps do not work, and whether they survive a failover.
+// Package doctor finds out why apps do not work.
 package doctor
 
 import (

@@ -114,6 +114,7 @@ const (
 	NoScenario        Code = "ERR_DRILL_001"
 	DrillFailed       Code = "ERR_DRILL_002"
 	DrillVerdict      Code = "ERR_DRILL_003"
+	RequestsInvalid   Code = "ERR_DRILL_004"
 	FaultMissing      Code = "ERR_CHAOS_005"
 
 	WorkflowInvalid    Code = "ERR_CI_001"

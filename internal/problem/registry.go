@@ -307,6 +307,9 @@ var registry = map[Code]Entry{
 	DrillVerdict: {"DRILL", ExitHealth,
 		"The drill found lost writes or a late recovery.",
 		"Read the report of the drill"},
+	RequestsInvalid: {"DRILL", ExitValidation,
+		"The file of requests has a mistake, or a request that does not go to an app of the project.",
+		"Correct the line; docs/drill-app.md has the format"},
 
 	WorkflowInvalid: {"CI", ExitValidation,
 		"The workflow is invalid.",

@@ -46,7 +46,7 @@ func main() {
 	engine := flag.String("engine", "docker", "container engine")
 	edits := flag.Int("edits", 20, "edits of each kind in the inner loop")
 	lines := flag.Int("lines", 10, "millions of log lines to search, after a first run with one million")
-	only := flag.String("only", "", "measure only this: starts, pipeline, dev, edits or logs")
+	only := flag.String("only", "", "measure only this: starts, pipeline, dev, edits, logs or drill")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -58,6 +58,9 @@ func main() {
 			return err
 		}
 		if err := b.innerLoop(*edits); err != nil {
+			return err
+		}
+		if err := b.drillApp(*runs); err != nil {
 			return err
 		}
 		return b.logs(*lines)
@@ -75,8 +78,10 @@ func main() {
 		measure = func(b *bench) error { return b.hotReload(*edits) }
 	case *only == "logs":
 		measure = func(b *bench) error { return b.logs(*lines) }
+	case *only == "drill":
+		measure = func(b *bench) error { return b.drillApp(*runs) }
 	case *only != "":
-		fmt.Fprintf(os.Stderr, "bench: unknown value %q of -only: use starts, pipeline, dev, edits or logs\n", *only)
+		fmt.Fprintf(os.Stderr, "bench: -only is not %q, but starts, pipeline, dev, edits, logs or drill\n", *only)
 		os.Exit(2)
 	}
 	if err := run(ctx, measure, *out, *engine); err != nil {

@@ -2,7 +2,9 @@ package install
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 
@@ -157,4 +159,29 @@ func (c *Client) SetImage(ctx context.Context, env *v1alpha1.PawsEnvironment, ap
 	}
 	hasImage := func(pod corev1.PodSpec) bool { return pod.Containers[0].Image == image }
 	return c.awaitRollout(ctx, env.Namespace, app, hasImage)
+}
+
+// SetVariables replaces the variables in the spec of an app, and waits until its pods have them.
+func (c *Client) SetVariables(
+	ctx context.Context, env *v1alpha1.PawsEnvironment, app string, variables []corev1.EnvVar,
+) error {
+	before, err := c.Kube.AppsV1().Deployments(env.Namespace).Get(ctx, app, metav1.GetOptions{})
+	if err != nil {
+		return fmt.Errorf("read the app %s: %w", app, err)
+	}
+	list, err := json.Marshal(append([]corev1.EnvVar{}, variables...))
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(env.Spec.Apps, func(a v1alpha1.AppSpec) bool { return a.Name == app })
+	patch := fmt.Sprintf(`[{"op":"test","path":"/spec/apps/%[1]d/name","value":%[2]q},`+
+		`{"op":"add","path":"/spec/apps/%[1]d/env","value":%[3]s}]`, i, app, list)
+	_, err = c.dynamic.Resource(environments).Namespace(env.Namespace).
+		Patch(ctx, env.Name, types.JSONPatchType, []byte(patch), metav1.PatchOptions{FieldManager: FieldOwner})
+	if err != nil {
+		return problem.New(problem.APIUnreachable, "the environment cannot be changed").Because(err)
+	}
+	return c.awaitRollout(ctx, env.Namespace, app, func(pod corev1.PodSpec) bool {
+		return !reflect.DeepEqual(pod.Containers[0].Env, before.Spec.Template.Spec.Containers[0].Env)
+	})
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"net/http"
 	"strings"
 	"time"
 
@@ -15,9 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/client-go/tools/portforward"
-	"k8s.io/client-go/transport/spdy"
-	"k8s.io/streaming/pkg/httpstream"
 	"k8s.io/utils/ptr"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -111,69 +107,11 @@ func (c *Client) StopRelay(ctx context.Context, namespace, app string) {
 
 // Tunnel connects to the tunnel port of an app's relay, through the Kubernetes API.
 func (c *Client) Tunnel(ctx context.Context, namespace, app string) (net.Conn, error) {
-	ctx, stop := context.WithCancel(ctx)
-	conn, err := c.tunnel(ctx, namespace, app)
-	if err != nil {
-		stop()
-		return nil, err
-	}
-	return &tunnel{conn, stop}, nil
-}
-
-// tunnel ends its port forwarding when it is closed.
-type tunnel struct {
-	net.Conn
-	stop context.CancelFunc
-}
-
-func (t *tunnel) Close() error {
-	defer t.stop()
-	return t.Conn.Close()
-}
-
-func (c *Client) tunnel(ctx context.Context, namespace, app string) (net.Conn, error) {
 	token, err := c.relayToken(ctx, namespace, app)
 	if err != nil {
 		return nil, err
 	}
-	url := c.Kube.CoreV1().RESTClient().Post().Resource("pods").
-		Namespace(namespace).Name(relayName(app)).SubResource("portforward").URL()
-	transport, upgrader, err := spdy.RoundTripperFor(c.config)
-	if err != nil {
-		return nil, err
-	}
-	old := spdy.NewDialer(upgrader, &http.Client{Transport: transport}, http.MethodPost, url)
-	socket, err := portforward.NewSPDYOverWebsocketDialer(url, c.config)
-	if err != nil {
-		return nil, err
-	}
-	dialer := portforward.NewFallbackDialer(socket, old, httpstream.IsUpgradeFailure)
-	ready, failed := make(chan struct{}), make(chan error, 1)
-	forwarder, err := portforward.NewOnAddresses(
-		dialer,
-		[]string{"127.0.0.1"},
-		[]string{fmt.Sprintf("0:%d", relay.PortTunnel)},
-		ctx.Done(),
-		ready,
-		io.Discard,
-		io.Discard,
-	)
-	if err != nil {
-		return nil, err
-	}
-	go func() { failed <- forwarder.ForwardPorts() }()
-	select {
-	case <-ready:
-	case err := <-failed:
-		return nil, fmt.Errorf("connect to the relay of %s: %w", app, err)
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-	ports, err := forwarder.GetPorts()
-	if err != nil {
-		return nil, err
-	}
-	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", fmt.Sprintf("127.0.0.1:%d", ports[0].Local))
+	conn, err := c.Dial(ctx, namespace, relayName(app), relay.PortTunnel)
 	if err != nil {
 		return nil, err
 	}

@@ -57,6 +57,23 @@ func (k Keeper) exchangeRunning(
 	if err != nil {
 		return false, err
 	}
+	if exchanged, err = k.swapVolumes(ctx, c, env, name); err != nil {
+		return exchanged, err
+	}
+	for _, app := range env.Spec.Apps {
+		if app.Once {
+			policy := metav1.DeletePropagationBackground
+			_ = client.Kube.BatchV1().Jobs(env.Namespace).Delete(context.WithoutCancel(ctx), app.Name,
+				metav1.DeleteOptions{PropagationPolicy: &policy}) // it may not have run yet
+		}
+	}
+	return true, nil
+}
+
+// swapVolumes exchanges the volumes of a running environment and those of a snapshot.
+func (k Keeper) swapVolumes(
+	ctx context.Context, c *cluster.Cluster, env *v1alpha1.PawsEnvironment, name string,
+) (exchanged bool, err error) {
 	place, err := k.Data(ctx)
 	if err != nil {
 		return false, err
@@ -70,15 +87,5 @@ func (k Keeper) exchangeRunning(
 		exchanged = err == nil || errors.Is(err, datadir.ErrUnfinished)
 		return err
 	})
-	if err != nil {
-		return exchanged, err
-	}
-	for _, app := range env.Spec.Apps {
-		if app.Once {
-			policy := metav1.DeletePropagationBackground
-			_ = client.Kube.BatchV1().Jobs(env.Namespace).Delete(context.WithoutCancel(ctx), app.Name,
-				metav1.DeleteOptions{PropagationPolicy: &policy}) // it may not have run yet
-		}
-	}
-	return true, nil
+	return exchanged, err
 }

@@ -1,0 +1,1 @@
+CREATE TABLE orders (id uuid PRIMARY KEY, item text NOT NULL);

@@ -1,0 +1,123 @@
+package apprunner
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/paws360/pawskind/internal/drill/appverdict"
+	"github.com/paws360/pawskind/internal/page"
+)
+
+// process is the main process of a container.
+type process struct {
+	app string
+	// ends counts how often it has ended, the last time with this status.
+	ends, status int
+	running      bool
+}
+
+// processes returns those of all apps, by the name of their pod or the ID of their container.
+func (a *apps) processes(ctx context.Context) (map[string]process, error) {
+	list := map[string]process{}
+	for _, pod := range a.podsOf(a.names...) {
+		for _, c := range pod.Status.ContainerStatuses {
+			p := process{app: appOf(pod), ends: int(c.RestartCount), running: c.State.Running != nil}
+			for _, ended := range []*corev1.ContainerStateTerminated{c.LastTerminationState.Terminated, c.State.Terminated} {
+				if ended != nil {
+					p.status = int(ended.ExitCode)
+				}
+			}
+			if c.State.Terminated != nil || c.State.Waiting != nil && c.LastTerminationState.Terminated != nil {
+				p.ends++
+			}
+			list[pod.Name] = p
+		}
+	}
+	if a.compose == nil {
+		return list, nil
+	}
+	containers, err := a.compose.inspect(ctx, a.compose.ids())
+	for _, c := range containers {
+		p := process{app: a.outside, ends: c.RestartCount, status: c.State.ExitCode, running: c.State.Running}
+		if !p.running {
+			p.ends++
+		}
+		list[c.ID] = p
+	}
+	return list, err
+}
+
+// exitOf returns the finding for a process that has ended during a case.
+func (d *drill) exitOf(ctx context.Context, id string, p process, began time.Time) appverdict.Finding {
+	f := appverdict.Finding{Kind: appverdict.Exited, Cause: appverdict.UnhandledError, Summary: p.app + " exits"}
+	if p.status != 0 {
+		f.Summary += fmt.Sprintf(" with status %d", p.status)
+	}
+	events, err := d.client.Kube.CoreV1().Events(d.env.Namespace).
+		List(ctx, metav1.ListOptions{FieldSelector: "reason=Killing,involvedObject.name=" + id})
+	if err == nil && slices.ContainsFunc(events.Items, func(e corev1.Event) bool {
+		return strings.Contains(e.Message, "liveness probe") && e.LastTimestamp.After(began.Add(-time.Second))
+	}) {
+		f.Cause, f.Summary = appverdict.LivenessProbe, p.app+" is restarted, because its liveness probe fails"
+	}
+	return f
+}
+
+var (
+	complaint = regexp.MustCompile(`(?i)error|exception|fatal|panic|fail|refused|reset|read-?only|timed? ?out|not stored`)
+	// code is what Node.js prints of a source file before an error.
+	code     = regexp.MustCompile(`^\s*(throw |at |\^)|^(node:|/)\S*:\d+$`)
+	password = regexp.MustCompile(`(://[^:/@\s]*:|(?i:password)["']?\s*[=:]\s*["']?)[^@\s"']+`)
+)
+
+// logLine returns the first error that an app has logged since a time, or nothing.
+func (d *drill) logLine(ctx context.Context, app string, since time.Time) string {
+	var text bytes.Buffer
+	seconds := int64(time.Since(since).Seconds()) + 1
+	for _, pod := range d.apps.podsOf(app) {
+		for _, previous := range []bool{true, false} { // the first fails if the container has not restarted
+			lines, _ := d.client.Kube.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{
+				Previous: previous, SinceSeconds: &seconds, LimitBytes: ptr.To[int64](1 << 20),
+			}).DoRaw(ctx)
+			if !bytes.HasPrefix(lines, []byte(`{"kind":"Status"`)) && d.apps.inCluster(app) {
+				text.Write(lines)
+			}
+		}
+	}
+	if c := d.apps.compose; c != nil && app == d.apps.outside {
+		for _, id := range c.ids() {
+			lines, _ := exec.CommandContext(ctx, c.engine.Kind, "logs", "--since", fmt.Sprintf("%ds", seconds), id).
+				CombinedOutput() // the finding stands without it
+			text.Write(lines)
+		}
+	}
+	secrets, _ := d.Credentials(ctx) // they were read before
+	return firstComplaint(text.String(), secrets)
+}
+
+func firstComplaint(log string, secrets map[string]string) string {
+	for line := range strings.Lines(log) {
+		if line = strings.TrimRight(line, "\r\n"); !complaint.MatchString(line) || code.MatchString(line) {
+			continue
+		}
+		for _, secret := range secrets {
+			if len(secret) >= 8 {
+				line = strings.ReplaceAll(line, secret, "***")
+			}
+		}
+		line = strings.Map(func(r rune) rune { return max(r, ' ') }, password.ReplaceAllString(line, "${1}***"))
+		short, _ := page.Cut(strings.TrimSpace(line), 160)
+		return short
+	}
+	return ""
+}

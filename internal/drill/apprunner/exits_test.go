@@ -1,0 +1,24 @@
+package apprunner
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestFirstComplaint_SkipsCodeAndHidesPasswords(t *testing.T) {
+	log := "listening\nnode:events:502\n      throw er; // Unhandled 'error' event\n      ^\n" +
+		"Error: postgres://shop:hunter2@db password=hunter3 token generated-secret\n"
+	require.Equal(t, "Error: postgres://shop:***@db password=*** token ***",
+		firstComplaint(log, map[string]string{"JWT_SECRET": "generated-secret"}))
+}
+
+func TestApps_AcceptOnlyOwnAddresses(t *testing.T) {
+	a := &apps{endpoints: []endpoint{{app: "api", hosts: []string{"api"}, port: 3000, published: "localhost:8080"}}}
+	for address, want := range map[string]string{
+		"api:3000": "api", "API:80": "api", "127.0.0.1:8080": "api", "localhost:3000": "", "api:22": "",
+		"example.test:8080": "", "localhost:": "",
+	} {
+		require.Equal(t, want, a.At(address), address)
+	}
+}

@@ -1,0 +1,208 @@
+package requests
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/cookiejar"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Apps are the only servers that get requests.
+type Apps interface {
+	// At returns the name of the app at an address such as localhost:8080 or api:80, or nothing.
+	At(address string) string
+	// Only returns the address of the only app that has one, or nothing.
+	Only() string
+	Dial(ctx context.Context, address string) (net.Conn, error)
+}
+
+// Sender sends the requests of a file.
+type Sender struct {
+	File *File
+	Apps Apps
+	// Timeout limits each request.
+	Timeout time.Duration
+	NewMark func() string
+	Random  func(n int) int
+	Now     func() time.Time
+}
+
+// Round is one pass through a file. It ends at the first request that fails, unless the requests are pages.
+type Round struct {
+	Start, End time.Time
+	Answers    []Answer
+	// Marks are the values of $uuid, in the order of their use.
+	Marks []Mark
+}
+
+// Answer is the outcome of one request.
+type Answer struct {
+	Line int
+	// Title is such as POST /orders.
+	Title, App string
+	// Status is 0 if there was no answer.
+	Status int
+	// Failure is why the request counts as failed, or empty.
+	Failure string
+	End     time.Time
+}
+
+// Mark is a value of $uuid.
+type Mark struct {
+	ID string
+	// Request is the index of the first request that has it.
+	Request int
+}
+
+// Failed returns the first answer that is a failure.
+func (r Round) Failed() (Answer, bool) {
+	if i := slices.IndexFunc(r.Answers, func(a Answer) bool { return a.Failure != "" }); i >= 0 {
+		return r.Answers[i], true
+	}
+	return Answer{}, false
+}
+
+// Check returns an error for a request that would not go to an app of the project. An address that comes from an
+// answer is checked when it is known.
+func (s *Sender) Check() error {
+	for _, r := range s.File.Requests {
+		values := s.newScope(func([]string) string { return "0" })
+		if _, _, err := s.locate(r, values); err != nil && !strings.Contains(err.Error(), unknownValue) {
+			return &Error{s.File.Name, r.Line, err.Error()}
+		}
+	}
+	return nil
+}
+
+func (s *Sender) newScope(dynamic func([]string) string) *scope {
+	return &scope{file: s.File, values: map[string]string{}, answers: map[string]received{}, dynamic: dynamic}
+}
+
+// locate returns the URL of a request, and its app.
+func (s *Sender) locate(r Request, values *scope) (*url.URL, string, error) {
+	text := strings.ReplaceAll(values.expand(r.URL), " ", "%20")
+	if strings.HasPrefix(text, "/") {
+		host := cmp.Or(values.expand(r.header("Host")), s.Apps.Only())
+		if host == "" {
+			return nil, "", errors.New("the URL names no app: write http://APP" + r.URL)
+		}
+		text = host + text
+	}
+	if before, _, _ := strings.Cut(text, "?"); !strings.Contains(before, "://") {
+		text = "http://" + text
+	}
+	location, err := url.Parse(text)
+	if err != nil {
+		return nil, "", fmt.Errorf("the URL is invalid: %w", errors.Unwrap(err))
+	}
+	app := s.Apps.At(net.JoinHostPort(location.Hostname(), cmp.Or(location.Port(), "80")))
+	switch {
+	case app == "":
+		return nil, "", fmt.Errorf("%s is not an app of this project, so it gets no requests", location.Host)
+	case location.Scheme != "http":
+		return nil, "", fmt.Errorf("%s is not supported: use the app's port for http", location.Scheme)
+	}
+	return location, app, nil
+}
+
+// Send sends the first requests of the file. Cookies last for the round. Redirects are not followed.
+func (s *Sender) Send(ctx context.Context, count int) Round {
+	round := Round{Start: s.Now()}
+	values := s.newScope(func(words []string) string {
+		if !slices.Contains(markNames, words[0]) {
+			return dynamicValue(words, s.Now(), s.Random)
+		}
+		round.Marks = append(round.Marks, Mark{ID: s.NewMark(), Request: len(round.Answers)})
+		return round.Marks[len(round.Marks)-1].ID
+	})
+	jar, _ := cookiejar.New(nil) // it never fails
+	client := &http.Client{
+		Jar: jar, Timeout: s.Timeout,
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		// On a connection that it has used before, Go would repeat some requests by itself.
+		Transport: &http.Transport{
+			DisableKeepAlives: true,
+			DialContext:       func(ctx context.Context, _, at string) (net.Conn, error) { return s.Apps.Dial(ctx, at) },
+		},
+	}
+	for _, r := range s.File.Requests[:count] {
+		answer := s.send(ctx, client, r, values)
+		answer.End = s.Now()
+		if round.Answers = append(round.Answers, answer); answer.Failure != "" && !s.File.Pages {
+			break
+		}
+	}
+	round.End = s.Now()
+	return round
+}
+
+// maxBody is how much of an answer is kept for later requests.
+const maxBody = 4 << 20
+
+func (s *Sender) send(ctx context.Context, client *http.Client, r Request, values *scope) Answer {
+	answer := Answer{Line: r.Line, Title: r.Method + " " + r.URL}
+	location, app, err := s.locate(r, values)
+	if err != nil {
+		answer.Failure = "was not sent: " + cmp.Or(values.missing, err).Error()
+		return answer
+	}
+	answer.Title, answer.App = r.Method+" "+cmp.Or(location.Path, "/"), app
+	request, err := http.NewRequestWithContext(ctx, r.Method, location.String(), strings.NewReader(values.expand(r.Body)))
+	if err == nil {
+		setHeaders(request, r, values)
+	}
+	if err = cmp.Or(err, values.missing); err != nil {
+		answer.Failure = "was not sent: " + err.Error()
+		return answer
+	}
+	response, err := client.Do(request)
+	var got received
+	if err == nil {
+		got.header = response.Header
+		got.body, err = io.ReadAll(io.LimitReader(response.Body, maxBody))
+		_ = response.Body.Close()
+	}
+	var slow net.Error
+	switch {
+	case errors.As(err, &slow) && slow.Timeout():
+		answer.Failure = fmt.Sprintf("got no answer within %.0f s", s.Timeout.Seconds())
+		return answer
+	case err != nil:
+		answer.Failure = "got no answer"
+		return answer
+	}
+	answer.Status, values.answers[r.Name] = response.StatusCode, got
+	if answer.Status >= http.StatusInternalServerError || answer.Status >= http.StatusBadRequest && !s.File.Pages {
+		answer.Failure = fmt.Sprintf("got status %d", answer.Status)
+	}
+	for _, assigned := range r.sets {
+		if value, found := got.value(assigned[1]); found {
+			values.values[assigned[0]] = value
+		}
+	}
+	return answer
+}
+
+func setHeaders(request *http.Request, r Request, values *scope) {
+	for _, h := range r.Headers {
+		value := values.expand(h[1])
+		login, basic := strings.CutPrefix(value, "Basic ")
+		user, password, plain := strings.Cut(strings.Replace(strings.TrimSpace(login), " ", ":", 1), ":")
+		switch name := http.CanonicalHeaderKey(h[0]); {
+		case name == "Host":
+			request.Host = value
+		case name == "Authorization" && basic && plain: // editors encode it
+			request.SetBasicAuth(user, password)
+		case name != "Content-Length" && name != "Accept-Encoding":
+			request.Header.Add(name, value)
+		}
+	}
+}

@@ -1,0 +1,177 @@
+package requests
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+var (
+	reference = regexp.MustCompile(`\{\{\s*([^{}]*?)\s*\}\}`)
+	// answerOf matches login.response.body.$.token and login.response.headers.Location.
+	answerOf = regexp.MustCompile(`^([\w-]+)\.response\.((?:body|headers)\b.*)$`)
+	step     = regexp.MustCompile(`[^.\[\]"'$*]+`)
+
+	markNames    = []string{"$uuid", "$guid", "$random.uuid"}
+	dynamicNames = []string{"$timestamp", "$isoTimestamp", "$datetime", "$randomInt"}
+)
+
+// environmentOf returns the variables of http-client.env.json for a local environment, or for its only one.
+func environmentOf(folder fs.FS) map[string]variable {
+	variables := map[string]variable{}
+	for _, file := range []string{"http-client.env.json", "http-client.private.env.json"} {
+		var all map[string]map[string]any
+		content, _ := fs.ReadFile(folder, file)
+		_ = json.Unmarshal(content, &all) // its variables are then reported as undefined
+		chosen := []string{"$shared", "development", "dev", "localhost", "local"}
+		if len(all) == 1 {
+			chosen = slices.Collect(maps.Keys(all))
+		}
+		for _, name := range chosen {
+			for key, value := range all[name] {
+				variables[key] = variable{1, fmt.Sprint(value)}
+			}
+		}
+	}
+	return variables
+}
+
+// checkVariables returns an error for the first variable that would have no value when its request is sent.
+func (f *File) checkVariables() error {
+	var answered, set []string
+	var check func(text string, line int, within []string) error
+	check = func(text string, line int, within []string) error {
+		for _, match := range reference.FindAllStringSubmatch(text, -1) {
+			name, cause := match[1], ""
+			word, _, _ := strings.Cut(name, " ")
+			defined, known := f.variables[name]
+			switch answer := answerOf.FindStringSubmatch(name); {
+			case slices.Contains(set, name) || slices.Contains(markNames, word) || slices.Contains(dynamicNames, word):
+			case slices.Contains(within, name):
+				cause = "refers to itself"
+			case known:
+				if err := check(defined.value, defined.line, append(within, name)); err != nil {
+					return err
+				}
+			case answer != nil && !slices.Contains(answered, answer[1]):
+				cause = "needs an earlier request with the comment # @name " + answer[1]
+			case strings.HasPrefix(name, "$"):
+				cause = "is not supported; these are: $uuid, " + strings.Join(dynamicNames, ", ")
+			case answer == nil:
+				cause = "is not defined: add @" + name + " = VALUE"
+			}
+			if cause != "" {
+				return &Error{f.Name, line, match[0] + " " + cause}
+			}
+		}
+		return nil
+	}
+	for _, r := range f.Requests {
+		for _, text := range r.texts() {
+			if err := check(text, r.Line, nil); err != nil {
+				return err
+			}
+		}
+		answered = append(answered, r.Name)
+		for _, assigned := range r.sets {
+			set = append(set, assigned[0])
+		}
+	}
+	return nil
+}
+
+// unknownValue stands for a value that no answer has.
+const unknownValue = "no-answer-yet"
+
+// scope has the values of one round. A variable of the file keeps its first value, so that requests can share a mark.
+type scope struct {
+	file    *File
+	values  map[string]string
+	answers map[string]received
+	// dynamic returns the value of $uuid and its like.
+	dynamic func(words []string) string
+	missing error
+}
+
+type received struct {
+	header http.Header
+	body   []byte
+}
+
+func (s *scope) expand(text string) string {
+	return reference.ReplaceAllStringFunc(text, func(match string) string {
+		name := reference.FindStringSubmatch(match)[1]
+		if value, known := s.values[name]; known {
+			return value
+		}
+		if defined, known := s.file.variables[name]; known {
+			s.values[name] = s.expand(defined.value)
+			return s.values[name]
+		}
+		if strings.HasPrefix(name, "$") {
+			return s.dynamic(strings.Fields(name))
+		}
+		if answer := answerOf.FindStringSubmatch(name); answer != nil {
+			if value, found := s.answers[answer[1]].value(answer[2]); found {
+				return value
+			}
+		}
+		s.missing = fmt.Errorf("the earlier answer has no value for %s", match)
+		return unknownValue
+	})
+}
+
+// value returns a part of an answer, such as body.$.items[0].id or headers.Location.
+func (r received) value(expression string) (string, bool) {
+	if name, found := strings.CutPrefix(expression, "headers."); found {
+		return r.header.Get(name), r.header.Get(name) != ""
+	}
+	steps := step.FindAllString(strings.TrimPrefix(expression, "body"), -1)
+	if len(steps) == 0 {
+		return string(r.body), r.header != nil
+	}
+	var value any
+	decoder := json.NewDecoder(bytes.NewReader(r.body))
+	decoder.UseNumber()
+	if decoder.Decode(&value) != nil {
+		return "", false
+	}
+	for _, name := range steps {
+		index, err := strconv.Atoi(name)
+		if list, is := value.([]any); is && err == nil && index >= 0 && index < len(list) {
+			value = list[index]
+		} else {
+			object, _ := value.(map[string]any)
+			value = object[name]
+		}
+	}
+	if text, is := value.(string); is {
+		return text, true
+	}
+	text, err := json.Marshal(value)
+	return string(text), value != nil && err == nil
+}
+
+// dynamicValue returns the value of a variable such as $timestamp or $randomInt 1 10.
+func dynamicValue(words []string, now time.Time, random func(int) int) string {
+	switch words[0] {
+	case "$timestamp":
+		return strconv.FormatInt(now.Unix(), 10)
+	case "$randomInt":
+		low, high := 0, 1000
+		_, _ = fmt.Sscan(strings.Join(words[1:], " "), &low, &high) // both are optional
+		return strconv.Itoa(low + random(max(high-low, 1)))
+	}
+	if slices.Contains(words, "rfc1123") {
+		return now.UTC().Format(http.TimeFormat)
+	}
+	return now.UTC().Format(time.RFC3339)
+}

@@ -1,0 +1,41 @@
+package keep
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/snapshot"
+)
+
+// Borrow saves the data for a command that changes it only for a while. If that command is killed, the snapshot stays.
+// The caller holds the project's lock until PutBack.
+func (k Keeper) Borrow(ctx context.Context, name string) error {
+	if err := k.CheckSave(); err != nil {
+		return err
+	}
+	if err := k.CheckRoom(ctx); err != nil {
+		return err
+	}
+	copier, err := k.Copier(ctx)
+	if err != nil {
+		return err
+	}
+	one, err := k.Save(ctx, copier, snapshot.Temporary) // it shares no files, so PutBack can move it
+	if err == nil {
+		_, err = k.Rename(ctx, one, name)
+	}
+	return err
+}
+
+// PutBack gives the running databases the borrowed data, and deletes their present data.
+func (k Keeper) PutBack(ctx context.Context, name string, env *v1alpha1.PawsEnvironment) error {
+	c, _, err := k.OwnCluster(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err := k.swapVolumes(ctx, c, env, name); err != nil {
+		return err
+	}
+	defer k.Store().RemoveEmpty()
+	return k.Remove(ctx, name)
+}

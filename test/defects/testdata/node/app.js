@@ -1,0 +1,70 @@
+const http = require("node:http");
+const { Client, Pool } = require("pg");
+const Redis = require("ioredis");
+
+const has = (defect) => process.env.DEFECT === defect;
+const log = (error) => console.log(`error: ${error.message}`);
+const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
+const login = { connectionString: process.env.DATABASE_URL, connectionTimeoutMillis: 2000 };
+
+const pool = new Pool({ ...login, query_timeout: has("no-timeout") ? undefined : 2000 });
+if (!has("no-listener")) pool.on("error", log);
+pool.on("connect", (client) => has("no-listener") || client.on("error", log));
+
+const redis = new Redis(process.env.REDIS_URL, {
+  socketTimeout: 2000,
+  connectTimeout: 2000,
+  commandTimeout: 3000,
+  autoResendUnfulfilledCommands: has("resend"),
+  reconnectOnError: (error) => !has("readonly") && error.message.includes("READONLY"),
+}).on("error", log);
+
+// Keeps a session that listens and holds a lock.
+async function lead() {
+  for (let first = true; ; first = false, await sleep(300)) {
+    const client = new Client({ ...login, query_timeout: 2000 }).on("error", log);
+    try {
+      await client.connect();
+      await client.query("SET transaction_read_only = off"); // fails on a replica
+      if (first || !has("listen-once")) await client.query("LISTEN jobs");
+      if (first || !has("lock-once")) await client.query("SELECT pg_advisory_lock(4242)");
+      for (; ; await sleep(500)) await client.query("SELECT 1");
+    } catch (error) {
+      client.end();
+    }
+  }
+}
+
+async function store(id) {
+  const client = await pool.connect();
+  try {
+    await client.query("BEGIN");
+    await client.query("INSERT INTO orders (id) VALUES ($1)", [id]);
+    await client.query("INSERT INTO items (id) VALUES ($1)", [id]);
+    await client.query("COMMIT").catch((error) => (has("commit-again") ? pool.query("COMMIT") : Promise.reject(error)));
+    client.release();
+  } catch (error) {
+    client.release(true);
+    throw error;
+  }
+}
+
+async function order(id) {
+  if (has("ignored-error")) return store(id).catch((error) => console.log(`not stored: ${error.message}`));
+  if (has("blind-retry")) return store(id).catch(() => store(id));
+  return store(id);
+}
+
+lead();
+http.createServer(async (request, response) => {
+  try {
+    if (request.url.startsWith("/orders/")) await order(request.url.slice(8));
+    else if (request.url === "/visits") await redis.incr("visits");
+    else await pool.query("SELECT 1");
+    response.statusCode = request.method === "POST" ? 201 : 200;
+  } catch (error) {
+    log(error);
+    response.statusCode = 503;
+  }
+  response.end();
+}).listen(3000);
