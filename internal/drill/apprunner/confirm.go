@@ -110,7 +110,8 @@ func (d *drill) confirmAll(ctx context.Context) error {
 			if len(urls) == 0 {
 				continue
 			}
-			f.Fix, f.Where = "add "+f.Parameters+" to "+urls[0].name, d.lineOf(app.Name, urls[0].name)
+			f.Fix = "add " + appverdict.Suffix(urls[0].value, f.Parameters) + " to " + urls[0].name
+			f.Where = d.lineOf(app.Name, urls[0].name)
 			if !d.apps.inCluster(app.Name) {
 				continue
 			}

@@ -131,7 +131,10 @@ func FindingsOf(app string, fates []marks.Fate) (list []Finding) {
 			continue
 		}
 		first, are := wrong[0], map[bool]string{true: "is", false: "are"}[len(wrong) == 1]
-		f := Finding{Kind: FindingKind(outcome), First: first.Answer.Title + ", id " + first.ID}
+		f := Finding{Kind: FindingKind(outcome), First: first.Answer.Title}
+		if !strings.Contains(f.First, first.ID) {
+			f.First += ", id " + first.ID
+		}
 		acknowledged := fmt.Sprintf("%d of %d that it answered with %d %s not in the %s",
 			len(wrong), len(fates), first.Answer.Status, are, first.Place)
 		switch {

@@ -161,16 +161,13 @@ func (n *Node) silence(i *interception, p pod, f Fault, o tap.Order) error {
 	if err != nil {
 		return err
 	}
-	// No connection may begin between the list of clients and the rules for them.
-	if err := i.change(func(f *filter) { f.away = true }); err != nil {
-		return err
-	}
+	// The tap is first: it would take a reply that the rules drop for delivered, and not know that its client waits.
 	clients := i.Silence(o.Except)
 	for _, s := range direct {
 		clients = append(clients, s.remote)
 	}
 	if err := i.change(func(f *filter) {
-		f.silenced = clients
+		f.silenced, f.away = clients, true
 		i.outage = time.AfterFunc(o.For, func() {
 			_ = i.change(func(f *filter) { f.away = false }) // heal tries again
 		})
