@@ -31,7 +31,7 @@ const (
 	FaultReadOnly FaultKind = "ReadOnly"
 	// FaultMovedName gives the names of the leader another address in the pods of apps. The old one no longer answers.
 	FaultMovedName FaultKind = "MovedName"
-	// FaultLostReply resets a connection between the commit and its reply, once for each distinct write.
+	// FaultLostReply closes a connection between the commit and its reply, once for each distinct write.
 	FaultLostReply FaultKind = "LostReply"
 	// FaultLag lets a PostgreSQL replica lag. Commits do not wait for it.
 	FaultLag FaultKind = "Lag"

@@ -19,8 +19,9 @@ type link struct {
 	// The tap's lock guards the rest.
 	server net.Conn
 	state  State
-	// withheld is set if a reply was dropped because the link is silent.
-	withheld, ended bool
+	// spoke is set once the client has sent something, which a probe of kubelet does not. withheld is set if a reply
+	// was dropped because the link is silent.
+	spoke, withheld, ended bool
 }
 
 func newLink(t *Tap, client net.Conn, from netip.AddrPort) *link {
@@ -81,6 +82,10 @@ func (l *link) run() {
 		}
 		return
 	}
+	l.locked(func() {
+		l.spoke = true
+		l.tap.update(l, func(totals *Totals) { totals.Opened++ })
+	})
 	replied := make(chan struct{})
 	go func() {
 		defer close(replied)
@@ -141,8 +146,7 @@ func (l *link) passReplies(s *stream) {
 			return
 		}
 		if l.tap.aims(l, r.committed, AfterCommit, true) {
-			l.locked(l.cut)
-			return
+			return // with a FIN: after an RST, Lettuce fails a command that it would repeat otherwise
 		}
 		holding = !r.done && (holding || l.tap.aims(l, r.announces, AfterCommit, false))
 		if !holding && s.in.Buffered() == 0 && s.flush() != nil {

@@ -65,7 +65,6 @@ func (t *Tap) admit(client net.Conn) *link {
 		l.state, l.address = Demoted, t.replica
 	}
 	t.links = append(t.links, l)
-	t.update(l, func(totals *Totals) { totals.Opened++ })
 	return l
 }
 
@@ -201,6 +200,9 @@ func (t *Tap) Facts() Facts {
 		f.Clients[client] = totals
 	}
 	for _, l := range t.links {
+		if !l.spoke && !l.withheld {
+			continue
+		}
 		c := Connection{Client: l.from, Port: l.peer.Port(), State: l.state}
 		l.dialect.describe(&c)
 		c.Waiting = c.Waiting || l.withheld

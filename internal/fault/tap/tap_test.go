@@ -3,6 +3,7 @@ package tap
 import (
 	"bufio"
 	"fmt"
+	"io"
 	"net"
 	"sync/atomic"
 	"syscall"
@@ -70,7 +71,7 @@ func TestAim_CutsOneWriteAtItsMoment(t *testing.T) {
 		_, err := ask(c, "INCR other")
 		require.NoError(t, err)
 		_, err = ask(c, "INCR visits")
-		require.ErrorIs(t, err, syscall.ECONNRESET)
+		require.ErrorIs(t, err, map[Moment]error{BeforeCommit: syscall.ECONNRESET, AfterCommit: io.EOF}[moment])
 		_, err = ask(connect(), "INCR visits")
 		require.NoError(t, err, "an aim hits once")
 		require.Equal(t, carriedOut, count.Load())
