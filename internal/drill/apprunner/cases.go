@@ -196,6 +196,9 @@ func (d *drill) inject(c appverdict.Case, apps []string, v view) error {
 	order := tap.Order{Database: c.Database, For: c.Outage}
 	var own []string
 	for app, addresses := range v.addresses {
+		if !d.apps.inCluster(app) {
+			order.Proxied = append(order.Proxied, addresses...)
+		}
 		if slices.Contains(apps, app) {
 			own = append(own, addresses...)
 		} else {

@@ -213,7 +213,7 @@ func (a *App) judge() {
 	case len(a.Databases) == 0:
 		a.Reason = noDatabase
 	case has(func(t Trial) bool { return t.Suspect }):
-		a.Reason = "it did not recover from a fault that proves nothing about it"
+		a.Reason = "one fault left it in doubt"
 	case !has(func(t Trial) bool { return t.Verdict == Passed && t.MetWrite }):
 		a.Reason = NoWrite
 	default:
@@ -237,8 +237,8 @@ func (a *App) Summary() string {
 	kinds, seconds := a.Recovered()
 	recovered := fmt.Sprintf("recovered from %s within %.1f s", plural(kinds, "kind"), seconds)
 	switch {
-	case a.Verdict == Void && a.Reason == NoWrite && kinds > 0:
-		return a.Name + " " + recovered + ", but " + NoWrite
+	case a.Verdict == Void && kinds > 0:
+		return a.Name + " " + recovered + ", but " + a.Reason
 	case a.Verdict == Void:
 		return a.Name + " was not tested: " + a.Reason
 	case a.Stored == 0:

@@ -162,7 +162,9 @@ func (n *Node) silence(i *interception, p pod, f Fault, o tap.Order) error {
 		return err
 	}
 	// The tap is first: it would take a reply that the rules drop for delivered, and not know that its client waits.
-	clients := i.Silence(o.Except)
+	clients := slices.DeleteFunc(i.Silence(o.Except), func(client netip.AddrPort) bool {
+		return slices.Contains(o.Proxied, client.Addr().String())
+	})
 	for _, s := range direct {
 		clients = append(clients, s.remote)
 	}

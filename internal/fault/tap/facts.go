@@ -90,6 +90,9 @@ type Order struct {
 	Spared []string `json:"spared,omitempty"`
 	// Except are the clients whose open connections a silence or a demotion leaves alone.
 	Except []string `json:"except,omitempty"`
+	// Proxied are the clients behind a proxy. A silence does not drop their packets: the proxy acknowledges anyway, and
+	// could no longer pass on that its client has closed a connection.
+	Proxied []string `json:"proxied,omitempty"`
 	// For is how long the database is away, how long new connections reach the replica, or how far it lags.
 	For time.Duration `json:"for,omitempty"`
 	// Address is that of the replica, or the new one of a moved name.
