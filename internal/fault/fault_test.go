@@ -224,3 +224,23 @@ func TestStatuses_UsesAgentsForFrozenOperator(t *testing.T) {
 	require.Equal(t, "manager-0: 9 processes stand still", faults[0].Message)
 	require.Equal(t, v1alpha1.FaultPending, status.Chaos[0].State, "the status itself is unchanged")
 }
+
+func TestNext_FindsClientsAndPeersOfAFailover(t *testing.T) {
+	w := world()
+	for i := range w.Pods {
+		pod := &w.Pods[i]
+		pod.Status.Phase, pod.Status.PodIP = corev1.PodRunning, pod.Name
+		if pod.Name != "manager-0" {
+			pod.Labels[naming.LabelTier] = naming.Tier(pod.Labels[naming.LabelComponent])
+		}
+	}
+	statuses := Next(Situation{World: w, Local: true, Spec: []v1alpha1.FaultSpec{
+		{Name: "demoted", Kind: v1alpha1.FaultReadOnly, Target: "postgres/leader"},
+		{Name: "moved", Kind: v1alpha1.FaultMovedName, Target: "redis/master"},
+	}}).Statuses
+	require.Equal(t, []string{"patroni-1", "patroni-3"}, statuses[0].PeerIPs)
+	require.Subset(t, statuses[0].SparedIPs, []string{"patroni-1", "sentinel-2", "manager-0"})
+	require.NotContains(t, statuses[0].SparedIPs, "backend-x7")
+	require.Equal(t, "backend-x7", names(statuses[1].Pods))
+	require.Equal(t, []string{"redis-1"}, statuses[1].PeerIPs)
+}

@@ -46,7 +46,11 @@ func TestWrongFaultsAreRefused(t *testing.T) {
 		"CPU of a kill": {
 			spec{Name: "f", Kind: kill, Target: "etcd", CPUPercent: ptr(int32(5))}, "cpuPercent is for a Throttle only",
 		},
-		"delay of a kill": {spec{Name: "f", Kind: kill, Target: "etcd", Delay: second}, "delay is for a Delay only"},
+		"delay of a kill": {spec{Name: "f", Kind: kill, Target: "etcd", Delay: second}, "delay is for a Delay or a Lag only"},
+		"silence of a replica": {
+			spec{Name: "f", Kind: v1alpha1.FaultSilence, Target: "redis/replica"}, "postgres/leader or redis/master",
+		},
+		"lag of Redis": {spec{Name: "f", Kind: v1alpha1.FaultLag, Target: "redis/replicas"}, "a replica of PostgreSQL"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			env := environment(ns)

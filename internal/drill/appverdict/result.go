@@ -198,7 +198,10 @@ func (r *Result) skipTrials(a *App) {
 	}
 }
 
-const noDatabase = "it opened no connection to PostgreSQL or Redis"
+const (
+	noDatabase = "it opened no connection to PostgreSQL or Redis"
+	inDoubt    = "one fault left it in doubt"
+)
 
 // NoWrite is why an app is void although it has recovered.
 const NoWrite = "no write of it met a fault"
@@ -213,7 +216,7 @@ func (a *App) judge() {
 	case len(a.Databases) == 0:
 		a.Reason = noDatabase
 	case has(func(t Trial) bool { return t.Suspect }):
-		a.Reason = "one fault left it in doubt"
+		a.Reason = inDoubt
 	case !has(func(t Trial) bool { return t.Verdict == Passed && t.MetWrite }):
 		a.Reason = NoWrite
 	default:
@@ -239,6 +242,8 @@ func (a *App) Summary() string {
 	switch {
 	case a.Verdict == Void && kinds > 0:
 		return a.Name + " " + recovered + ", but " + a.Reason
+	case a.Reason == inDoubt:
+		return a.Name + " has no verdict: " + a.Reason
 	case a.Verdict == Void:
 		return a.Name + " was not tested: " + a.Reason
 	case a.Stored == 0:
