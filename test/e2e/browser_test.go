@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,9 +46,11 @@ func TestBrowserEnrols(t *testing.T) {
 		text, readErr := chromedp.Run(shown, chromedp.Evaluate[string]("document.body.innerText"))
 		require.NoError(t, err, "the page shows %q (%v)", text, readErr)
 	}
-	_, err = chromedp.Run(ctx, chromedp.Poll[bool](fmt.Sprintf("document.body.innerText.includes(%q)", student),
-		chromedp.WithPollingTimeout(longTimeout)))
-	require.NoError(t, err, "the page shows the enrolment")
+	// If the page's script is not ready yet, the form loads a new page, which would end a chromedp.Poll.
+	eventually(t, longTimeout, "the page shows the enrolment", func() bool {
+		text, err := chromedp.Run(ctx, chromedp.Evaluate[string]("document.body.innerText"))
+		return err == nil && strings.Contains(text, student)
+	})
 	picture, err := chromedp.Run(ctx, chromedp.FullScreenshot(100))
 	require.NoError(t, err)
 	keep(t, "frontend.png", picture)

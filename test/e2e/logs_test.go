@@ -120,7 +120,8 @@ func TestLogs_LoseNothing(t *testing.T) {
 	const lines = 200_000
 	image := kubectl(t, "-n", "paws360", "get", "pod", "redis-1", "-o", "jsonpath={.spec.containers[0].image}")
 	write := fmt.Sprintf("seq -f 'flood %%.0f of a very busy program that writes long lines all the time' %d", lines)
-	kubectl(t, "run", "flood", "--restart=Never", "--image="+image, "--command", "--", "sh", "-c", write)
+	// On a busy machine with cgroup v1, runc can fail to start a container: "unable to freeze".
+	kubectl(t, "run", "flood", "--restart=OnFailure", "--image="+image, "--command", "--", "sh", "-c", write)
 	kubectl(t, "-n", "pawskind-logs", "delete", "pods", "--all", "--force", "--grace-period=0")
 	eventually(t, 5*time.Minute, "the flood ends", func() bool {
 		return kubectl(t, "get", "pod", "flood", "-o", "jsonpath={.status.phase}") == "Succeeded"
