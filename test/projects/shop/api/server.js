@@ -5,8 +5,8 @@ const Redis = require("ioredis");
 const { Pool } = require("pg");
 
 const greeting = fs.readFileSync("/greeting", "utf8").trim();
-const pool = new Pool({ connectionString: process.env.DATABASE_URL });
-const cache = new Redis({ host: process.env.CACHE_HOST });
+const pool = new Pool({ connectionString: process.env.DATABASE_URL, query_timeout: 5000 });
+const cache = new Redis({ host: process.env.CACHE_HOST, socketTimeout: 5000 });
 for (const client of [pool, cache]) client.on("error", (error) => console.error(error.message));
 
 http
