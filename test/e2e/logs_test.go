@@ -118,20 +118,21 @@ func TestLogs_FollowShowsNewLines(t *testing.T) {
 func TestLogs_LoseNothing(t *testing.T) {
 	in(t, adds)
 	const lines = 200_000
+	pod := fmt.Sprint("flood-", time.Now().Unix()) // the log search still has the lines of an earlier run
 	image := kubectl(t, "-n", "paws360", "get", "pod", "redis-1", "-o", "jsonpath={.spec.containers[0].image}")
 	write := fmt.Sprintf("seq -f 'flood %%.0f of a very busy program that writes long lines all the time' %d", lines)
 	// On a busy machine with cgroup v1, runc can fail to start a container: "unable to freeze".
-	kubectl(t, "run", "flood", "--restart=OnFailure", "--image="+image, "--command", "--", "sh", "-c", write)
+	kubectl(t, "run", pod, "--restart=OnFailure", "--image="+image, "--command", "--", "sh", "-c", write)
 	kubectl(t, "-n", "pawskind-logs", "delete", "pods", "--all", "--force", "--grace-period=0")
 	eventually(t, 5*time.Minute, "the flood ends", func() bool {
-		return kubectl(t, "get", "pod", "flood", "-o", "jsonpath={.status.phase}") == "Succeeded"
+		return kubectl(t, "get", "pod", pod, "-o", "jsonpath={.status.phase}") == "Succeeded"
 	})
-	kubectl(t, "delete", "pod", "flood", "--now")
+	kubectl(t, "delete", "pod", pod, "--now")
 	has := func(query, want string) {
 		t.Helper()
 		last := ""
 		if !becomes(t, 3*time.Minute, func() bool {
-			last = searched(t, `{namespace="default"} event:"" `+query)
+			last = searched(t, fmt.Sprintf(`{namespace="default",pod=%q} event:"" %s`, pod, query))
 			return strings.Contains(last, want)
 		}) {
 			t.Log(kubectl(t, "-n", "pawskind-agent", "logs", "--selector=app.kubernetes.io/part-of=paws360", "--tail=50"))
