@@ -141,5 +141,6 @@ func TestLogs_LoseNothing(t *testing.T) {
 	}
 	has(fmt.Sprintf(`"flood %d"`, lines), "flood")
 	onNode(t, "pkill", "-KILL", "-x", "victoria-logs")
-	has(`"flood" | count_uniq(_msg) as lines`, fmt.Sprintf(`"%d"`, lines))
+	// There can be more, because the runtime splits the line that it is writing when kubelet rotates the log.
+	has(fmt.Sprintf(`| count_uniq(_msg) as lines | filter lines:>=%d`, lines), "lines")
 }
