@@ -20,7 +20,8 @@ func TestEverythingIsPinned(t *testing.T) {
 	for _, name := range strings.Split(strings.TrimRight(string(out), "\x00"), "\x00") {
 		// These files are examples of users' projects.
 		if strings.HasPrefix(name, "internal/ci/test/corpus/") || strings.HasPrefix(name, "test/parity/corpus/") ||
-			strings.HasPrefix(name, "test/projects/") || strings.Contains(name, "testdata/") {
+			strings.HasPrefix(name, "test/projects/") || strings.HasPrefix(name, "examples/") ||
+			strings.Contains(name, "testdata/") {
 			continue
 		}
 		content, err := os.ReadFile(filepath.Join(root, name))

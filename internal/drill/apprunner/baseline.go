@@ -78,9 +78,16 @@ func (d *drill) baseline(ctx context.Context) (works bool, err error) {
 	if d.sender.File.Pages {
 		d.choosePages(ctx)
 	}
-	failure := d.awaitRounds(ctx, firstAnswer)
-	if failure == "" {
+	var failure string
+	// An app that has just restarted can fail again after its first answers, for example behind a load balancer.
+	for deadline := time.Now().Add(firstAnswer); ; {
+		if failure = d.awaitRounds(ctx, firstAnswer); failure != "" {
+			break
+		}
 		failure, err = d.learn(ctx)
+		if failure == "" || d.command != nil || d.habits != nil || time.Now().After(deadline) {
+			break
+		}
 	}
 	if err != nil || ctx.Err() != nil {
 		return false, cmp.Or(err, ctx.Err())

@@ -33,7 +33,7 @@ func TestTunnel_TriesSPDYAfterARefusedWebSocket(t *testing.T) {
 	kube, err := kubernetes.NewForConfig(config)
 	require.NoError(t, err)
 	_, err = (&Client{Kube: kube, config: config}).Tunnel(t.Context(), "shop", "web")
-	require.ErrorContains(t, err, "connect to the relay of web")
+	require.ErrorContains(t, err, "connect to the pod web-local")
 	server.Close()
 	require.Equal(t, []string{http.MethodGet, http.MethodPost}, methods, "WebSocket, then SPDY")
 }
