@@ -66,5 +66,5 @@ func (p *project) injectsEachKind(t *testing.T) {
 				sql("SELECT count(*) FROM pg_stat_replication WHERE replay_lsn < flush_lsn") == "2\n"
 		}, time.Minute, 100*time.Millisecond)
 	})
-	p.run(t, 0, "health")
+	p.becomesHealthy(t)
 }

@@ -102,6 +102,10 @@ func (p *project) orders(t *testing.T) string {
 	return p.run(t, 0, "psql", "--", "-Atc", "SELECT string_agg(id, ',') FROM orders")
 }
 
+func (p *project) becomesHealthy(t *testing.T) {
+	require.Eventually(t, func() bool { return p.command("health").Run() == nil }, time.Minute, time.Second)
+}
+
 func newProject(t *testing.T) *project {
 	if os.Getenv("PAWSKIND_TEST_DEFECTS") == "" {
 		t.Skip("make test and make test-defects run it")
@@ -176,7 +180,7 @@ func (p *project) leavesNothingBehind(t *testing.T) {
 	require.Contains(t, string(shown), "interrupted: no fault is left")
 	require.Equal(t, before, p.orders(t))
 	require.NotContains(t, p.run(t, 0, "snapshot", "list"), "before-drill")
-	p.run(t, 0, "health")
+	p.becomesHealthy(t)
 
 	result := p.drill(t, 5, "--keep-data", "--kind", "reset", "--database", "postgres")
 	require.Equal(t, appverdict.Void, result.Verdict)

@@ -4,13 +4,16 @@ import (
 	"context"
 	"crypto/tls"
 	"net"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5"
 	"github.com/redis/go-redis/v9"
 
+	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/drill/marks"
+	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/patroni"
 	"github.com/paws360/pawskind/internal/patroni/saslprep"
@@ -53,7 +56,7 @@ func (d *drill) tidy(ctx context.Context, putBack func(context.Context) error) e
 			return err
 		}
 		d.Show(95, "Waiting for the databases")
-		if err := d.awaitDatabases(ctx); err != nil {
+		if err := d.awaitHealth(ctx, func(name string) bool { return naming.Tier(name) == naming.TierInfra }); err != nil {
 			return problem.New(problem.EnvironmentTimeout, "the databases are not healthy again").Do("Run pawskind up")
 		}
 	}
@@ -61,18 +64,25 @@ func (d *drill) tidy(ctx context.Context, putBack func(context.Context) error) e
 	if err := d.apps.restart(ctx, d.disturbed); err != nil {
 		return problem.New(problem.AppNotStarted, "the apps do not run again").Because(err).Do("Run pawskind doctor")
 	}
+	// A pod without a health check is ready before its app listens. An app that was unhealthy before stays so.
+	ctx, cancel = context.WithTimeout(ctx, firstAnswer)
+	defer cancel()
+	_ = d.awaitHealth(ctx, func(string) bool { return true })
 	return nil
 }
 
-// awaitDatabases waits until probes that are newer than this call find all members of the databases healthy.
-func (d *drill) awaitDatabases(ctx context.Context) error {
+// awaitHealth waits until probes that are newer than this call find the chosen components healthy.
+func (d *drill) awaitHealth(ctx context.Context, chosen func(component string) bool) error {
 	var first time.Time
 	for {
 		report, err := d.client.Report(ctx, d.env.Namespace, d.env.Name)
 		if err == nil && first.IsZero() {
 			first = report.Time
 		}
-		if err == nil && report.Time.After(first) && databasesHealthy(report) {
+		if err == nil && report.Time.After(first) &&
+			!slices.ContainsFunc(report.Components, func(c health.Component) bool {
+				return chosen(c.Name) && c.Health != v1alpha1.Healthy
+			}) {
 			return nil
 		}
 		if err := pause(ctx, pollInterval); err != nil {

@@ -9,10 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/drill/appverdict"
 	"github.com/paws360/pawskind/internal/fault/tap"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -122,10 +120,4 @@ func addConnection(u *appverdict.Use, c tap.Connection) {
 	u.Duties = append(u.Duties, c.Duties...)
 	slices.Sort(u.Duties)
 	u.Duties = slices.Compact(u.Duties)
-}
-
-func databasesHealthy(r *health.Report) bool {
-	return !slices.ContainsFunc(r.Components, func(c health.Component) bool {
-		return naming.Tier(c.Name) == naming.TierInfra && c.Health != v1alpha1.Healthy
-	})
 }
