@@ -31,6 +31,9 @@ func (a *apps) processes(ctx context.Context) (map[string]process, error) {
 	list := map[string]process{}
 	for _, pod := range a.podsOf(a.names...) {
 		for _, c := range pod.Status.ContainerStatuses {
+			if c.Name != pod.Spec.Containers[0].Name { // the other one keeps the pod of an ended service
+				continue
+			}
 			p := process{app: appOf(pod), ends: int(c.RestartCount), running: c.State.Running != nil}
 			for _, ended := range []*corev1.ContainerStateTerminated{c.LastTerminationState.Terminated, c.State.Terminated} {
 				if ended != nil {

@@ -4,6 +4,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/paws360/pawskind/internal/naming"
 )
 
 func TestFirstComplaint_SkipsCodeAndHidesPasswords(t *testing.T) {
@@ -21,4 +24,14 @@ func TestApps_AcceptOnlyOwnAddresses(t *testing.T) {
 	} {
 		require.Equal(t, want, a.At(address), address)
 	}
+}
+
+func TestProcesses_SeeTheExitOfAnAppBesideItsKeeper(t *testing.T) {
+	var pod corev1.Pod
+	pod.Name, pod.Labels = "api-1", map[string]string{naming.LabelComponent: "api"}
+	pod.Spec.Containers = []corev1.Container{{Name: "app"}, {Name: "keeper"}}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "app", RestartCount: 1}, {Name: "keeper"}}
+	list, err := (&apps{names: []string{"api"}, pods: []corev1.Pod{pod}}).processes(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, 1, list["api-1"].ends)
 }
