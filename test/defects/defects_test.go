@@ -160,7 +160,7 @@ func (p *project) finds(t *testing.T, d defect) {
 	}
 }
 
-// leavesNothingBehind interrupts a drill during a fault. It also checks that reads alone do not pass.
+// leavesNothingBehind interrupts a drill at its first case. It also checks that reads alone do not pass.
 func (p *project) leavesNothingBehind(t *testing.T) {
 	p.start(t, "node", "")
 	before := p.orders(t)

@@ -31,7 +31,7 @@ func (d *drill) intercept(ctx context.Context) error {
 		return err
 	}
 	var order tap.Order
-	for _, database := range []string{naming.Postgres, naming.Redis} {
+	for _, database := range d.plan.Databases {
 		order.Sockets = append(order.Sockets, string(d.agents.leaders[database].UID))
 	}
 	answer, err := d.agents.all(order)
@@ -98,7 +98,23 @@ func (d *drill) baseline(ctx context.Context) (works bool, err error) {
 		}
 		d.result.Skip("all faults: without one, %s", failure)
 	}
+	d.noteUnseen()
 	return failure == "", nil
+}
+
+// noteUnseen names the databases that the plan leaves out. An app that had connections before the drill, and has none
+// now, may be broken: it keeps the drill from passing.
+func (d *drill) noteUnseen() {
+	for _, database := range []string{naming.Postgres, naming.Redis} {
+		if !slices.Contains(d.plan.Databases, database) {
+			d.result.Skip("%s: --like or --database leaves it out", appverdict.Product(database))
+		}
+	}
+	for _, app := range d.result.Apps {
+		if slices.Contains(d.disturbed, app.Name) && len(app.Databases) == 0 && app.Reason == "" {
+			app.Reason = "it had connections before the drill, and opened none during it"
+		}
+	}
 }
 
 // choosePages finds the page of each app that answers. A server that does not speak HTTP gets no requests.

@@ -35,7 +35,11 @@ func (d *drill) borrowData(ctx context.Context) (func(context.Context) error, er
 			Do("To run the drill without a way back: --keep-data"))
 	}
 	return func(ctx context.Context) error {
-		if err := k.PutBack(ctx, name, d.env); err != nil {
+		switch back, err := k.PutBack(ctx, name, d.env); {
+		case err != nil && back: // the snapshot now has what the drill wrote
+			return problem.New(problem.SnapshotFailed, "the data is back, but the drill's copy is left").Because(err).
+				Do("Run pawskind up, then pawskind snapshot delete %s", name)
+		case err != nil:
 			return problem.New(problem.SnapshotFailed, "the data was not put back").Because(err).
 				Do("Run pawskind snapshot restore %s", name)
 		}

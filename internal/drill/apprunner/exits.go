@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"maps"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/paws360/pawskind/internal/ci/mask"
 	"github.com/paws360/pawskind/internal/drill/appverdict"
 	"github.com/paws360/pawskind/internal/page"
 )
@@ -109,15 +111,12 @@ func (d *drill) logLine(ctx context.Context, app string, since time.Time) string
 }
 
 func firstComplaint(log string, secrets map[string]string) string {
+	known := mask.New(slices.Collect(maps.Values(secrets))...)
 	for line := range strings.Lines(log) {
 		if line = strings.TrimRight(line, "\r\n"); !complaint.MatchString(line) || code.MatchString(line) {
 			continue
 		}
-		for _, secret := range secrets {
-			if len(secret) >= 8 {
-				line = strings.ReplaceAll(line, secret, "***")
-			}
-		}
+		line = known.Text(line)
 		line = strings.Map(func(r rune) rune { return max(r, ' ') }, password.ReplaceAllString(line, "${1}***"))
 		short, _ := page.Cut(strings.TrimSpace(line), 160)
 		return short

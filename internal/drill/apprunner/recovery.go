@@ -55,6 +55,9 @@ func (t *trial) awaitRecovery(ctx context.Context) error {
 			t.judge(w, nil)
 			return nil
 		case t.Kind == appverdict.Lag && w.streak.Failed > 0:
+			for _, other := range t.apps {
+				t.void(other, "another app failed first")
+			}
 			app := t.blame(w.streak.Failure.App)
 			t.fail(app, appverdict.Finding{
 				Kind: appverdict.StaleRead, Cause: appverdict.ReadsOwnReplica,

@@ -19,7 +19,9 @@ import (
 
 	"github.com/paws360/pawskind/internal/fault/tap"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/pki"
 	"github.com/paws360/pawskind/internal/podnet"
+	"github.com/paws360/pawskind/internal/pods"
 )
 
 // databases has the port of each database that can be intercepted, and the folder of its certificate.
@@ -27,8 +29,8 @@ var databases = map[string]struct {
 	port uint16
 	tls  string
 }{
-	naming.Postgres: {naming.PortPostgres, "/etc/pawskind/tls/postgres-tls"},
-	naming.Redis:    {naming.PortRedis, "/etc/pawskind/tls/redis-tls"},
+	naming.Postgres: {naming.PortPostgres, pods.TLSDir(pki.Postgres)},
+	naming.Redis:    {naming.PortRedis, pods.TLSDir(pki.Redis)},
 }
 
 // interception is a tap in the network of a database's pod, with the packet filter that leads clients to it. Network

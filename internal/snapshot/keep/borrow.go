@@ -27,15 +27,16 @@ func (k Keeper) Borrow(ctx context.Context, name string) error {
 	return err
 }
 
-// PutBack gives the running databases the borrowed data, and deletes their present data.
-func (k Keeper) PutBack(ctx context.Context, name string, env *v1alpha1.PawsEnvironment) error {
+// PutBack gives the running databases the borrowed data, and deletes their present data. The data can be back also if
+// there is an error.
+func (k Keeper) PutBack(ctx context.Context, name string, env *v1alpha1.PawsEnvironment) (back bool, err error) {
 	c, _, err := k.OwnCluster(ctx)
 	if err != nil {
-		return err
+		return false, err
 	}
-	if _, err := k.swapVolumes(ctx, c, env, name); err != nil {
-		return err
+	if back, err = k.swapVolumes(ctx, c, env, name); err != nil {
+		return back, err
 	}
 	defer k.Store().RemoveEmpty()
-	return k.Remove(ctx, name)
+	return true, k.Remove(ctx, name)
 }
