@@ -7,8 +7,10 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -83,24 +85,46 @@ func TestPod_PassesRequestsToTheMachine(t *testing.T) {
 	require.Equal(t, "/courses"+large, get(t, url+"/courses"))
 }
 
+// closedPort returns an address that refuses connections until listen is called. Its socket is bound all the time, so
+// that nothing else gets the port.
+func closedPort(t *testing.T) (address string, listen func() net.Listener) {
+	t.Helper()
+	fd, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
+	require.NoError(t, err)
+	socket := os.NewFile(uintptr(fd), "socket")
+	t.Cleanup(func() { _ = socket.Close() })
+	require.NoError(t, syscall.Bind(fd, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}}))
+	bound, err := syscall.Getsockname(fd)
+	require.NoError(t, err)
+	return fmt.Sprint("127.0.0.1:", bound.(*syscall.SockaddrInet4).Port), func() net.Listener {
+		require.NoError(t, syscall.Listen(fd, syscall.SOMAXCONN))
+		listener, err := net.FileListener(socket)
+		require.NoError(t, err)
+		return listener
+	}
+}
+
 // A request that arrives while the process restarts waits for it.
 func TestMachine_HoldsRequestsDuringARestart(t *testing.T) {
-	reserved, err := net.Listen("tcp", "127.0.0.1:0")
+	address, listen := closedPort(t)
+	process := &Process{Address: address, HoldTimeout: time.Minute}
+	_, _, url := connect(t, process)
+	client, err := net.Dial("tcp", strings.TrimPrefix(url, "http://"))
 	require.NoError(t, err)
-	address := reserved.Addr().String()
-	require.NoError(t, reserved.Close())
-	_, _, url := pair(t, address)
-	answer := make(chan string)
-	go func() { answer <- get(t, url) }()
-	time.Sleep(50 * time.Millisecond) // the request is on its way
-	listener, err := net.Listen("tcp", address)
+	defer func() { _ = client.Close() }()
+	_, err = io.WriteString(client, "GET / HTTP/1.0\r\n\r\n")
 	require.NoError(t, err)
+	require.Eventually(t, process.Reached, time.Minute, time.Millisecond)
+
+	listener := listen()
 	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprint(w, "back")
 	})}
 	go func() { _ = server.Serve(listener) }()
 	defer func() { _ = server.Close() }()
-	require.Equal(t, "back", <-answer)
+	answer, err := io.ReadAll(client)
+	require.NoError(t, err)
+	require.Contains(t, string(answer), "back")
 }
 
 // A process whose port is open, but which is not ready, gets no request. The pod takes the app's place afterwards.
