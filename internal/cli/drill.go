@@ -69,7 +69,7 @@ func (ui *UI) printDrill(out io.Writer, r drill.Result, files []string) {
 		runs = "1 run"
 	}
 	say("%s %s: %s, %s", mark, r.Title, r.Verdict, runs)
-	say("  This is about the databases. The app was not tested: pawskind drill app does that.")
+	say("  %s", drill.AppNotTested)
 	say("")
 	table := [][]string{
 		{"SYSTEM", "ROUTE", "ACKNOWLEDGED", "LOST", "FAILED", "UNKNOWN", "GAP P50", "P95", "MAX", "ROUTING P95"},

@@ -127,6 +127,8 @@ type Result struct {
 	Machine     string      `json:"machine"`
 	Verdict     Verdict     `json:"verdict"`
 	Runs        []JudgedRun `json:"runs"`
+	// NotTested says what the drill proves nothing about.
+	NotTested []string `json:"notTested,omitempty"`
 	// WriteGap and ReadGap are keyed by "system/route", Phases by phase name. Seconds.
 	WriteGap map[string]Distribution `json:"writeGap"`
 	ReadGap  map[string]Distribution `json:"readGap"`
@@ -136,6 +138,9 @@ type Result struct {
 	Routing    map[string]Distribution `json:"routing"`
 	Redundancy Distribution            `json:"redundancy"`
 }
+
+// AppNotTested is what all drills of the databases leave open.
+const AppNotTested = "This is about the databases. The app was not tested: pawskind drill app does that."
 
 // Problem returns the first reason of the worst verdict, or nil if the drill passed.
 func (r Result) Problem() error {

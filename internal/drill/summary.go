@@ -9,6 +9,7 @@ import (
 // times. The caller adds where and when the drill ran.
 func Summarise(scenario, title string, runs []JudgedRun) Result {
 	result := Result{
+		NotTested: []string{AppNotTested},
 		Scenario: scenario,
 		Title:    title,
 		Verdict:  Void, // no runs prove nothing

@@ -43,6 +43,11 @@ var defects = []defect{
 	{"node", "listen-once", "postgres", "reset", "not-recovered", "not-resumed", "listen", false},
 	{"node", "lock-once", "postgres", "reset", "not-recovered", "not-resumed", "lock", false},
 	{"node", "readonly", "redis", "read-only", "not-recovered", "stays-read-only", "reconnectOnError", false},
+	{"node", "two-steps", "postgres", "reset", "partial", "ignored-error", "whole transaction", false},
+	{"node", "stale-read", "postgres", "lag", "stale-read", "reads-from-replica", "read from the leader", false},
+	{"node", "liveness", "postgres", "reset", "exited", "liveness-probe", "readiness probe", false},
+	{"django", "no-health-checks", "postgres", "reset", "dead-connection", "no-validation", "CONN_HEALTH_CHECKS", false},
+	{"django", "old-kombu", "redis", "reset", "not-recovered", "not-resumed", "Kombu", false},
 	{"python", "no-timeout", "postgres", "silence", "hung", "no-timeout", "Confirmed", false},
 	{"python", "readonly", "postgres", "read-only", "not-recovered", "stays-read-only", "25006", false},
 	{"python", "no-pre-ping", "postgres", "reset", "dead-connection", "no-validation", "pool_pre_ping", false},
@@ -58,6 +63,8 @@ var defects = []defect{
 type project struct {
 	folder string
 	env    []string
+	// settings is the pawskind.yaml that init has written.
+	settings string
 }
 
 func (p *project) command(args ...string) *exec.Cmd {
@@ -83,18 +90,23 @@ func (p *project) run(t *testing.T, status int, args ...string) string {
 // start runs the app of a language, with a defect or without one.
 func (p *project) start(t *testing.T, language, defect string) {
 	t.Helper()
-	p.env = []string{"LANGUAGE_OF_APP=" + language, "DEFECT=" + defect}
+	p.env = []string{"LANGUAGE_OF_APP=" + language, "COMPOSE_PROFILES=" + language, "DEFECT=" + defect}
 	if language == "java" {
 		p.env = append(p.env, "SCHEME=jdbc:postgresql")
 	}
+	settings := p.settings
+	if defect == "liveness" || defect == "readiness" { // the page / asks the database
+		settings += "apps: {app: {" + defect + ": /}}\n"
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(p.folder, "pawskind.yaml"), []byte(settings), 0o600))
 	p.run(t, 0, "up")
 }
 
-func (p *project) drill(t *testing.T, status int, flags ...string) (result appverdict.Result) {
+func (p *project) drill(t *testing.T, status int, flags ...string) (result *appverdict.Result) {
 	t.Helper()
 	out := p.run(t, status, append([]string{"drill", "app", "-o", "json"}, flags...)...)
 	require.NoError(t, json.Unmarshal([]byte(out), &result))
-	require.Len(t, result.Apps, 1)
+	require.NotEmpty(t, result.Apps)
 	return result
 }
 
@@ -114,6 +126,9 @@ func newProject(t *testing.T) *project {
 	require.NoError(t, os.CopyFS(p.folder, os.DirFS("testdata")))
 	t.Cleanup(func() { p.run(t, 0, "reset", "--confirm", "yes-delete-all-data") })
 	p.run(t, 0, "init")
+	settings, err := os.ReadFile(filepath.Join(p.folder, "pawskind.yaml"))
+	require.NoError(t, err)
+	p.settings = string(settings)
 	return p
 }
 
@@ -123,17 +138,20 @@ func TestDrillApp(t *testing.T) {
 	require.NoError(t, err)
 	t.Run("leaves nothing behind", p.leavesNothingBehind)
 	t.Run("chaos", p.injectsEachKind)
-	for _, language := range []string{"node", "python", "go", "java"} {
+	if !testing.Short() {
+		t.Run("a readiness probe may ask the database", func(t *testing.T) {
+			p.start(t, "node", "readiness")
+			p.drill(t, 0, "--requests", "orders.http", "--keep-data", "--like", "cloudsql")
+		})
+	}
+	for _, language := range []string{"node", "python", "django", "go", "java"} {
 		if testing.Short() && language != "node" {
 			continue
 		}
 		t.Run(language+"/fixed", func(t *testing.T) {
 			p.start(t, language, "")
 			for range runs {
-				app := p.drill(t, 0, "--requests", "orders.http", "--keep-data").Apps[0]
-				require.NotZero(t, app.Stored)
-				kinds, _ := app.Recovered()
-				require.Equal(t, 5, kinds, "%+v", app.Trials)
+				p.passes(t, language)
 			}
 		})
 		for _, d := range defects {
@@ -149,9 +167,28 @@ func TestDrillApp(t *testing.T) {
 	}
 }
 
+func (p *project) passes(t *testing.T, language string) {
+	flags, want := []string{"--requests", "orders.http", "--keep-data"}, 5
+	if language == "django" { // it has only the precautions against its two defects
+		flags, want = append(flags, "--kind", "reset"), 1
+	}
+	app := p.drill(t, 0, flags...).App("app")
+	require.NotZero(t, app.Stored)
+	kinds, _ := app.Recovered()
+	require.Equal(t, want, kinds, "%+v", app.Trials)
+}
+
 func (p *project) finds(t *testing.T, d defect) {
-	findings := p.drill(t, 5, "--requests", "orders.http", "--keep-data", "--limit", "15s",
-		"--kind", string(d.fault), "--database", d.database).Apps[0].Findings
+	flags := []string{
+		"--requests", "orders.http", "--keep-data", "--limit", "15s", "--kind", string(d.fault), "--database", d.database,
+	}
+	if d.cause == appverdict.LivenessProbe { // it takes an outage as long as in production
+		flags = append(flags, "--like", "cloudsql")
+	}
+	var findings []appverdict.Finding
+	for _, app := range p.drill(t, 5, flags...).Apps {
+		findings = append(findings, app.Findings...)
+	}
 	if assert.Len(t, findings, 1) {
 		f := findings[0]
 		t.Log(f.Summary, f.Details())

@@ -63,19 +63,35 @@ func (a *apps) processes(ctx context.Context) (map[string]process, error) {
 }
 
 // exitOf returns the finding for a process that has ended during a case.
-func (d *drill) exitOf(ctx context.Context, id string, p process, began time.Time) appverdict.Finding {
+func exitOf(p process) appverdict.Finding {
 	f := appverdict.Finding{Kind: appverdict.Exited, Cause: appverdict.UnhandledError, Summary: p.app + " exits"}
 	if p.status != 0 {
 		f.Summary += fmt.Sprintf(" with status %d", p.status)
 	}
-	events, err := d.client.Kube.CoreV1().Events(d.env.Namespace).
-		List(ctx, metav1.ListOptions{FieldSelector: "reason=Killing,involvedObject.name=" + id})
-	if err == nil && slices.ContainsFunc(events.Items, func(e corev1.Event) bool {
-		return strings.Contains(e.Message, "liveness probe") && e.LastTimestamp.After(began.Add(-time.Second))
-	}) {
-		f.Cause, f.Summary = appverdict.LivenessProbe, p.app+" is restarted, because its liveness probe fails"
-	}
 	return f
+}
+
+// probeKills returns a finding for each app that its liveness probe has ended since a time. The process can still run,
+// because it has a grace period.
+func (a *apps) probeKills(ctx context.Context, since time.Time) (map[string]appverdict.Finding, error) {
+	events, err := a.client.Kube.CoreV1().Events(a.namespace).
+		List(ctx, metav1.ListOptions{FieldSelector: "reason=Killing"})
+	if err != nil {
+		return nil, fmt.Errorf("read the events of the apps: %w", err)
+	}
+	findings := map[string]appverdict.Finding{}
+	for _, pod := range a.podsOf(a.names...) {
+		if slices.ContainsFunc(events.Items, func(e corev1.Event) bool {
+			return e.InvolvedObject.UID == pod.UID && strings.Contains(e.Message, "liveness probe") &&
+				e.LastTimestamp.After(since.Add(-time.Second))
+		}) {
+			findings[appOf(pod)] = appverdict.Finding{
+				Kind: appverdict.Exited, Cause: appverdict.LivenessProbe,
+				Summary: appOf(pod) + " is restarted, because its liveness probe fails",
+			}
+		}
+	}
+	return findings, nil
 }
 
 var (

@@ -121,7 +121,7 @@ func (t *trial) look(ctx context.Context, w *watch) error {
 	for id, p := range processes {
 		if before, known := t.started[id]; known && before.running && p.ends > before.ends && !w.exited[p.app] {
 			w.exited[p.app] = true
-			t.fail(p.app, t.exitOf(ctx, id, p, t.began))
+			t.fail(p.app, exitOf(p))
 			if !t.drill.apps.inCluster(p.app) {
 				t.broken = append(t.broken, p.app)
 			}

@@ -69,6 +69,9 @@ func (d *drill) try(ctx context.Context, c appverdict.Case, apps []string) (t *t
 	if err == nil && hit {
 		err = t.awaitRecovery(ctx)
 	}
+	if err == nil {
+		err = t.blameProbes(ctx)
+	}
 	t.ended = time.Now()
 	if t.rounds = append(t.rounds, t.load.finish()...); err != nil {
 		return nil, err
@@ -108,6 +111,17 @@ func (t *trial) fail(app string, f appverdict.Finding) {
 		t.trials[app] = &appverdict.Trial{Case: t.Case}
 	}
 	t.trials[app].Verdict, t.trials[app].Reason = appverdict.Failed, ""
+}
+
+// blameProbes replaces the findings of an app that its liveness probe has ended: they are consequences of that.
+func (t *trial) blameProbes(ctx context.Context) error {
+	kills, err := t.drill.apps.probeKills(ctx, t.began)
+	for app, f := range kills {
+		delete(t.findings, app)
+		t.fail(app, f)
+		t.broken = append(t.broken, app)
+	}
+	return err
 }
 
 // awaitNormal waits until the apps work as without a fault. The end of the last fault can have broken one, so they are

@@ -1,4 +1,4 @@
-# One app in four languages. It survives all failovers, unless DEFECT names the precaution that it leaves out.
+# One app in several languages. It survives failovers, unless DEFECT names the precaution that it leaves out.
 services:
   app:
     build: ./${LANGUAGE_OF_APP:-node}
@@ -9,6 +9,12 @@ services:
     ports: ["8095:3000"]
     restart: unless-stopped
     depends_on: [db, cache]
+  worker:
+    profiles: [django]
+    build: {context: ./django, args: {DEFECT: "${DEFECT:-}"}}
+    command: celery --app shop:jobs worker --concurrency 1
+    environment: {DEFECT: "${DEFECT:-}", REDIS_URL: "redis://cache:6379"}
+    depends_on: [cache]
   db:
     image: postgres:17
     environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: shop-secret, POSTGRES_DB: shop}

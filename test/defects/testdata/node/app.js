@@ -49,7 +49,23 @@ async function store(id) {
   }
 }
 
+// Reads an order back, as the page after a form does. Without a fault, a replica has it within the pauses.
+const replicas = new Pool({ ...login, connectionString: login.connectionString.replace("//db:", "//patroni-replica:") });
+async function show(id) {
+  for (let tries = 0; tries < 5; tries++, await sleep(100)) {
+    if ((await replicas.query("SELECT FROM orders WHERE id = $1", [id])).rowCount) return;
+  }
+  throw new Error("no such order");
+}
+
+async function storeInTwoSteps(id) {
+  await pool.query("INSERT INTO orders (id) VALUES ($1)", [id]);
+  await pool.query("INSERT INTO items (id) VALUES ($1)", [id]).catch(log);
+}
+
 async function order(id) {
+  if (has("stale-read")) return store(id).then(() => show(id));
+  if (has("two-steps")) return storeInTwoSteps(id);
   if (has("ignored-error")) return store(id).catch((error) => console.log(`not stored: ${error.message}`));
   if (has("blind-retry")) return store(id).catch(() => store(id));
   return store(id);
