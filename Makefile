@@ -289,7 +289,9 @@ test-images: host build ## Build apps in every language, and every image twice w
 
 .PHONY: test-upgrade
 test-upgrade: build ## Start the stack of each release, update it under load, and read everything back
-	@PAWSKIND_TEST_UPGRADE=1 go test -count=1 -timeout 120m -v ./test/upgrade
+	@$(PAWSKIND) images build patroni-15 patroni-17
+	@SEEDS=10 go test -count=1 -timeout 30m -run GivesBackWhatWasSaved ./internal/backup/keep
+	@PAWSKIND_TEST_UPGRADE=1 go test -count=1 -timeout 120m -v ./test/upgrade $(FLAGS)
 
 .PHONY: test-release
 test-release: images node-image ## Publish a release to a local registry; start a stack from it, and from go install

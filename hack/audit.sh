@@ -186,10 +186,11 @@ audit_workflows() {
   folder=$(mktemp -d)
   if ! (cd "$folder" && npm pack --silent "$package" && tar -xzf ./*.tgz) >"$report" 2>&1; then
     not_checked workflows "$package cannot be fetched: $(tail -n 1 "$report")" "Connect to the network, and install Node.js"
-  elif ! diff -q --from-file="$folder/package/dist" internal/ci/schema/*.json >"$report" 2>&1; then
-    found workflows "GitHub's schema has changed: copy package/dist/*.min.json of $package to internal/ci/schema"
+  elif ! PAWSKIND_WORKFLOW_SCHEMA=$folder/package/dist/workflow-v1.0.min.json \
+    go test -count=1 -run HasTheKeysOfGitHubs ./internal/ci/schema >"$report" 2>&1; then
+    found workflows "GitHub's schema has other keys: add them to internal/ci/schema/newer.go"
   else
-    clean workflows "the schema of workflows is GitHub's newest"
+    clean workflows "the schema of workflows has the keys of GitHub's newest"
   fi
   rm -rf "$folder"
 }

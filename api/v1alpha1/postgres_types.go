@@ -110,7 +110,7 @@ type PostgresUserSpec struct {
 	// Name is the role. The roles postgres and paws360 exist already and keep their
 	// passwords: an entry for them adds a database, or connections without TLS.
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_-]*$`
+	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	// +kubebuilder:validation:XValidation:rule="!(self in ['paws360_b', 'replicator', 'rewind']) && !self.startsWith('pg_')",message="this role belongs to the operator or to PostgreSQL"
 	Name string `json:"name"`
 
@@ -122,7 +122,7 @@ type PostgresUserSpec struct {
 
 	// Database is created if it is missing, and belongs to the user.
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_-]*$`
+	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	// +optional
 	Database string `json:"database,omitempty"`
 
@@ -130,7 +130,7 @@ type PostgresUserSpec struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
-	// +kubebuilder:validation:items:Pattern=`^[A-Za-z_][A-Za-z0-9_-]*$`
+	// +kubebuilder:validation:items:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	// +optional
 	Databases []string `json:"databases,omitempty"`
 

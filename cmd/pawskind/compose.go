@@ -29,10 +29,10 @@ func (r *root) compose() *cobra.Command {
 		return provider.Up(c.Context(), app, service)
 	})
 	add("stop", "Stop the databases", func(c *cobra.Command, app *cli.App, _ string) error {
-		return app.Stop(c.Context())
+		return provider.Stop(c.Context(), app)
 	})
 	add("down", "Delete the cluster; data is kept", func(c *cobra.Command, app *cli.App, _ string) error {
-		return app.Down(c.Context(), false, "")
+		return provider.Down(c.Context(), app)
 	})
 	c.AddCommand(&cobra.Command{
 		Use: "metadata", Short: "Describe the options", Args: arguments(cobra.NoArgs),

@@ -9,6 +9,7 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/go-logr/logr"
 	"k8s.io/klog/v2"
@@ -27,6 +28,9 @@ func init() {
 	}
 }
 
+// terminationLimit is how long a command may tidy up after SIGTERM. The next command completes what it leaves.
+const terminationLimit = 2 * time.Minute
+
 func main() {
 	klog.SetLogger(logr.Discard()) // errors that users can act on are returned
 	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
@@ -34,6 +38,13 @@ func main() {
 		signals = append(signals, syscall.SIGHUP)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
+	terminated := make(chan os.Signal, 1)
+	signal.Notify(terminated, syscall.SIGTERM)
+	go func() {
+		<-terminated
+		time.Sleep(terminationLimit)
+		os.Exit(problem.ExitInterrupted)
+	}()
 	err := run(ctx, os.Args[1:])
 	stop()
 	var status problem.Status
@@ -46,6 +57,7 @@ func main() {
 // run runs the command line and prints errors.
 func run(ctx context.Context, args []string) error {
 	r := &root{ui: cli.NewUI(false)}
+	r.ui.Interrupted = ctx.Done()
 	command := r.command()
 	command.SetArgs(args)
 	err := command.ExecuteContext(ctx)

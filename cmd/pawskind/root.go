@@ -129,9 +129,9 @@ func usage(err error) error {
 
 // configureUI applies the flags to the UI. more are the output formats of the command besides the usual ones.
 func (r *root) configureUI(more []string) error {
-	rename := r.ui.Rename
+	rename, interrupted := r.ui.Rename, r.ui.Interrupted
 	*r.ui = *cli.NewUI(r.flags.noSymbols)
-	r.ui.Rename = rename
+	r.ui.Rename, r.ui.Interrupted = rename, interrupted
 	r.ui.Format, r.ui.Yes, r.ui.Quiet, r.ui.Verbose = r.flags.output, r.flags.yes, r.flags.quiet, r.flags.verbose
 	if known := append([]string{cli.Text, cli.JSON, cli.YAML}, more...); !slices.Contains(known, r.flags.output) {
 		r.ui.Format = cli.Text

@@ -31,6 +31,7 @@ pack_sources() {
 }
 
 mkdir -p "$out"
+hack/release/notices.sh > "$work/NOTICES"
 for platform in $platforms; do
   os=${platform%/*} arch=${platform#*/}
   printf '[release] %s\n' "$platform" >&2
@@ -39,7 +40,7 @@ for platform in $platforms; do
     -o "$work/pawskind" ./cmd/pawskind
   cp LICENSE README.md "$work"
   tar --create --gzip --owner=0 --group=0 --file "$out/pawskind_${version}_${os}_$arch.tar.gz" \
-    --directory "$work" pawskind LICENSE README.md
+    --directory "$work" pawskind LICENSE NOTICES README.md
 done
 (cd "$out" && sha256sum pawskind_*.tar.gz > checksums.txt)
 if [[ $version =~ ^v[0-9]+\.[0-9]+\.[0-9]+ ]]; then

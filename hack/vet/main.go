@@ -1,6 +1,6 @@
-// Command vet runs the checks of 'go vet' on the packages that its arguments name. 'go vet' also reads all their
-// dependencies, which takes minutes on a new machine. It learns from them only which functions format texts or never
-// return.
+// Command vet runs the checks of 'go vet', and that of confined.go, on the packages that its arguments name. 'go vet'
+// also reads all their dependencies, which takes minutes on a new machine. It learns from them only which functions
+// format texts or never return.
 package main
 
 import (
@@ -59,6 +59,7 @@ var checks = []*analysis.Analyzer{
 	buildtag.Analyzer,
 	cgocall.Analyzer,
 	composite.Analyzer,
+	confinement,
 	copylock.Analyzer,
 	defers.Analyzer,
 	directive.Analyzer,

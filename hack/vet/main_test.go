@@ -15,3 +15,11 @@ func TestRun_FindsAMistake(t *testing.T) {
 	require.NoError(t, err)
 	require.True(t, found)
 }
+
+func TestRun_FindsUnconfinedAccess(t *testing.T) {
+	for _, name := range []string{"files", "git"} {
+		found, err := run([]string{"./testdata/unconfined/" + name})
+		require.NoError(t, err)
+		require.True(t, found, name)
+	}
+}

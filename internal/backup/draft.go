@@ -8,6 +8,8 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // Draft is a backup that is being written.
@@ -18,7 +20,7 @@ type Draft struct {
 
 // Add writes a file that only this user can read.
 func (d *Draft) Add(name string, write func(io.Writer) error) error {
-	out, err := os.OpenFile(filepath.Join(d.Folder, name), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
+	out, err := confined.OpenFile(filepath.Join(d.Folder, name), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
@@ -47,5 +49,5 @@ func (d *Draft) Complete() error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(d.Folder, manifestFile), append(content, '\n'), 0o600)
+	return confined.WriteFile(filepath.Join(d.Folder, manifestFile), append(content, '\n'), 0o600)
 }

@@ -9,30 +9,38 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // Names of the files of a backup. The other databases of PostgreSQL have files named after them.
 const (
 	PostgresFile = "postgres.dump"
+	RolesFile    = "postgres.roles.sql"
 	EtcdFile     = "etcd.snapshot"
 	RedisFile    = "redis.rdb"
 	manifestFile = "manifest.json"
 )
 
 // format is the version of the manifest. Backups of a newer one cannot be read.
-const format = 1
+const format = 2
 
 // Manifest describes a backup. It is written last, so a folder without one is incomplete.
 type Manifest struct {
 	Format int       `json:"format"`
 	Name   string    `json:"name"`
 	Time   time.Time `json:"time"`
+	// Cluster has made it, and User is the one of its apps in PostgreSQL. Both are empty in format 1, and for a dump of
+	// another server.
+	Cluster string `json:"cluster,omitempty"`
+	User    string `json:"user,omitempty"`
 	// Postgres is empty if the backup has no dump of PostgreSQL; so are Etcd and Redis.
 	Postgres []Database `json:"postgres,omitempty"`
+	// Closed are the databases that are missing, because they allow no connections.
+	Closed []string `json:"closed,omitempty"`
 	// PostgresVersion is the major version of the server.
 	PostgresVersion string `json:"postgresVersion,omitempty"`
 	Etcd            *Etcd  `json:"etcd,omitempty"`
@@ -58,10 +66,17 @@ type Database struct {
 	Bytes int64 `json:"bytes,omitempty"`
 	// Main is set for the database of the project's apps.
 	Main bool `json:"main,omitempty"`
-	// Settings are those of the database itself, such as search_path=shop.
-	Settings []string `json:"settings,omitempty"`
-	Roles    []Role   `json:"roles,omitempty"`
-	Tables   []Table  `json:"tables"`
+	// Closed is set if it allows no connections.
+	Closed bool   `json:"closed,omitempty"`
+	Roles  []Role `json:"roles,omitempty"`
+	Contents
+}
+
+// Contents is what the schema of a database does not show.
+type Contents struct {
+	Tables []Table `json:"tables"`
+	// Values are those of sequences, and a digest of the large objects.
+	Values map[string]string `json:"values,omitempty"`
 }
 
 // Table is a table with a digest of its rows.
@@ -73,23 +88,14 @@ type Table struct {
 	Unlogged bool `json:"unlogged,omitempty"`
 }
 
-// Role is a role that objects of a database need.
-type Role struct {
-	Name  string `json:"name"`
-	Login bool   `json:"login,omitempty"`
-	// Verifier is what PostgreSQL stores of a password.
-	Verifier string `json:"verifier,omitempty"`
-	// MemberOf are the roles whose privileges it has.
-	MemberOf []string `json:"memberOf,omitempty"`
-}
-
 // Etcd counts the keys of the apps. Patroni's own are in the snapshot, too, but are never restored.
 type Etcd struct {
 	Keys   int    `json:"keys"`
 	Digest string `json:"digest"`
 }
 
-// Redis counts the keys, and those of them that expire. The digest is that of all others.
+// Redis counts the keys, and those of them that expire. The digest is that of the functions, and of all keys that last
+// longer than a comparison, with the times when they expire.
 type Redis struct {
 	Keys     int64  `json:"keys"`
 	Expiring int64  `json:"expiring,omitempty"`
@@ -129,7 +135,7 @@ func (m Manifest) Bytes() (bytes int64) {
 // Read reads the manifest of a folder. It does not read the other files.
 func Read(folder string) (Manifest, error) {
 	var m Manifest
-	content, err := os.ReadFile(filepath.Join(folder, manifestFile))
+	content, err := confined.ReadFile(filepath.Join(folder, manifestFile))
 	if err != nil {
 		return m, err
 	}
@@ -139,7 +145,19 @@ func Read(folder string) (Manifest, error) {
 	if m.Format > format {
 		return m, fmt.Errorf("%s is of a newer version of pawskind", folder)
 	}
+	if m.Format < format {
+		m.migrate()
+	}
 	return m, nil
+}
+
+// Roles returns the script with the roles of the backup in a folder.
+func (m Manifest) Roles(folder string) (string, error) {
+	if m.Format < format {
+		return m.rolesOfFormat1(), nil
+	}
+	content, err := confined.ReadFile(filepath.Join(folder, RolesFile))
+	return string(content), err
 }
 
 // Check compares the files with their checksums.
@@ -166,7 +184,7 @@ func (m Manifest) Check(folder string) error {
 
 // Sum returns the size and the checksum of a file.
 func Sum(folder, name string) (File, error) {
-	content, err := os.Open(filepath.Join(folder, name))
+	content, err := confined.Open(filepath.Join(folder, name))
 	if err != nil {
 		return File{}, err
 	}

@@ -19,7 +19,8 @@ func write(t *testing.T, folder, name string) Manifest {
 		_, err := io.WriteString(out, "data")
 		return err
 	}
-	require.NoError(t, draft.AddDatabase(Database{Name: "a/b", Tables: []Table{{Rows: 2}, {Rows: 3}}}, text))
+	contents := Contents{Tables: []Table{{Rows: 2}, {Rows: 3}}}
+	require.NoError(t, draft.AddDatabase(Database{Name: "a/b", Contents: contents}, text))
 	require.NoError(t, draft.Add(RedisFile, text))
 	require.NoError(t, draft.Complete())
 	return draft.Manifest
@@ -45,7 +46,7 @@ func TestCheck_FindsChangedAndMissingFiles(t *testing.T) {
 
 func TestRead_RefusesNewerFormats(t *testing.T) {
 	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, manifestFile), []byte(`{"format": 2}`), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(folder, manifestFile), []byte(`{"format": 3}`), 0o600))
 	_, err := Read(folder)
 	require.ErrorContains(t, err, "newer version of pawskind")
 }
@@ -81,33 +82,24 @@ func TestExpired_KeepsNamedBackups(t *testing.T) {
 	require.Empty(t, Expired(list, 7))
 }
 
+func TestLacks_ComparesRows(t *testing.T) {
+	saved := Contents{Tables: []Table{
+		{Name: "a", Rows: 1, Digest: "x"}, {Name: "b", Rows: 2, Digest: "y"}, {Name: "c", Rows: 3, Digest: "z"},
+	}}
+	require.Empty(t, saved.Lacks(saved))
+	require.Equal(t, []string{"table a has other rows", "table b has 1 rows instead of 2", "table c is missing"},
+		Contents{Tables: []Table{{Name: "a", Rows: 1, Digest: "other"}, {Name: "b", Rows: 1, Digest: "y"}}}.Lacks(saved))
+}
+
 func TestDifferences(t *testing.T) {
-	saved := Manifest{
-		Postgres: []Database{
-			{Name: "shop", Tables: []Table{
-				{Name: "public.a", Rows: 1, Digest: "x"}, {Name: "public.b", Rows: 2, Digest: "y"}, {Name: "public.c", Rows: 3},
-			}},
-		},
-		Etcd: &Etcd{Keys: 2, Digest: "x"}, Redis: &Redis{Keys: 10, Expiring: 4},
-	}
+	saved := Manifest{Etcd: &Etcd{Keys: 2, Digest: "x"}, Redis: &Redis{Keys: 10, Expiring: 4}}
 	require.Empty(t, saved.Differences(saved))
 	expired := saved
 	expired.Redis = &Redis{Keys: 7, Expiring: 1}
 	require.Empty(t, saved.Differences(expired), "keys can expire")
 	changed := saved
 	changed.Redis = &Redis{Keys: 10, Expiring: 4, Digest: "other"}
-	require.Equal(t, []string{"Redis: keys have other values"}, saved.Differences(changed))
-
-	require.Equal(t, []string{
-		"PostgreSQL: table public.a of shop has other rows",
-		"PostgreSQL: table public.b of shop has 1 rows instead of 2",
-		"PostgreSQL: table public.c of shop is missing",
-		"etcd: 1 keys, which are not the 2 that were saved",
-		"Redis: 9 keys instead of 10",
-	}, saved.Differences(Manifest{
-		Postgres: []Database{{Name: "shop", Tables: []Table{
-			{Name: "public.a", Rows: 1, Digest: "other"}, {Name: "public.b", Rows: 1, Digest: "y"},
-		}}},
-		Etcd: &Etcd{Keys: 1}, Redis: &Redis{Keys: 9, Expiring: 4},
-	}))
+	require.Equal(t, []string{"Redis: other values, times of expiry or functions"}, saved.Differences(changed))
+	require.Equal(t, []string{"etcd: 1 keys, which are not the 2 that were saved", "Redis: 9 keys instead of 10"},
+		saved.Differences(Manifest{Etcd: &Etcd{Keys: 1}, Redis: &Redis{Keys: 9, Expiring: 4}}))
 }

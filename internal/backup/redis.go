@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 )
@@ -14,8 +13,19 @@ import (
 // Key is a key of Redis with its value in the form of the command DUMP.
 type Key struct {
 	Name, Value string
-	// Expires is zero if the key stays for ever.
-	Expires time.Time
+	// Expires is in milliseconds since 1970, or zero if the key stays for ever.
+	Expires int64
+}
+
+// missingKey is the answer of PEXPIRETIME for a key that does not exist. It is -1 for one that stays for ever.
+const missingKey = -2
+
+// RedisData is all that a dump of Redis has.
+type RedisData struct {
+	// Keys are those of each database, by its number.
+	Keys map[int][]Key
+	// Functions are in the form of the command FUNCTION DUMP.
+	Functions string
 }
 
 // Limits of a request. A long one would keep other clients waiting.
@@ -47,58 +57,81 @@ func connection(ctx context.Context, client *redis.Client) (conn *redis.Conn, do
 	}
 }
 
-// ReadRedis reads the keys of all databases, by the numbers of these.
-func ReadRedis(ctx context.Context, client *redis.Client) (map[int][]Key, error) {
+// ReadRedis reads the functions, and the keys of all databases.
+func ReadRedis(ctx context.Context, client *redis.Client) (*RedisData, error) {
 	conn, done := connection(ctx, client)
 	defer done()
-	info, err := conn.Info(ctx, "keyspace").Result()
+	data := &RedisData{Keys: map[int][]Key{}}
+	err := eachDatabase(ctx, conn, func(number int, _ Redis) (err error) {
+		data.Keys[number], err = readKeys(ctx, conn)
+		return err
+	})
+	if err == nil {
+		data.Functions, err = conn.FunctionDump(ctx).Result()
+	}
 	if err != nil {
-		return nil, fmt.Errorf("read the keys of Redis: %w", err)
+		return nil, fmt.Errorf("read the data of Redis: %w", err)
 	}
-	all := map[int][]Key{}
-	for number := range Keyspaces(info) {
-		if err = conn.Select(ctx, number).Err(); err == nil {
-			all[number], err = readKeys(ctx, conn)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("read the keys of Redis: %w", err)
-		}
-	}
-	return all, nil
+	return data, nil
 }
 
-// WriteRedis replaces the keys of all databases. It writes the new ones first and then deletes all others, so that also
-// those disappear that apps write meanwhile.
-func WriteRedis(ctx context.Context, client *redis.Client, all map[int][]Key) error {
+// eachDatabase selects each database that has keys, and calls do.
+func eachDatabase(ctx context.Context, conn *redis.Conn, do func(number int, size Redis) error) error {
+	info, err := conn.Info(ctx, "keyspace").Result()
+	for number, size := range Keyspaces(info) {
+		if err == nil {
+			err = conn.Select(ctx, number).Err()
+		}
+		if err == nil {
+			err = do(number, size)
+		}
+	}
+	return err
+}
+
+// WriteRedis replaces all data. It deletes other keys first, to make room, and again at the end, so that also those
+// disappear that apps write meanwhile.
+func WriteRedis(ctx context.Context, client *redis.Client, data *RedisData) error {
 	conn, done := connection(ctx, client)
 	defer done()
-	for number := range all { // the server can have fewer databases
+	for number := range data.Keys { // the server can have fewer databases
 		if err := conn.Select(ctx, number).Err(); err != nil {
 			return fmt.Errorf("open the database %d of Redis: %w", number, err)
 		}
 	}
-	for number, keys := range all {
-		err := conn.Select(ctx, number).Err()
+	tidy := func(number int, _ Redis) error { return deleteOthers(ctx, conn, data.Keys[number]) }
+	if err := eachDatabase(ctx, conn, tidy); err != nil {
+		return fmt.Errorf("delete the keys of Redis: %w", err)
+	}
+	before, err := evicted(ctx, conn)
+	for number, keys := range data.Keys {
+		if err == nil {
+			err = conn.Select(ctx, number).Err()
+		}
 		if err == nil {
 			err = writeKeys(ctx, conn, keys)
 		}
-		if err != nil {
-			return fmt.Errorf("write the keys of Redis: %w", err)
-		}
 	}
-	info, err := conn.Info(ctx, "keyspace").Result()
+	if err == nil {
+		err = errors.Join(conn.Do(ctx, "function", "restore", data.Functions, "flush").Err(), eachDatabase(ctx, conn, tidy))
+	}
 	if err != nil {
-		return fmt.Errorf("read the keys of Redis: %w", err)
+		return fmt.Errorf("write the data of Redis: %w", err)
 	}
-	for number := range Keyspaces(info) {
-		if err = conn.Select(ctx, number).Err(); err == nil {
-			err = deleteOthers(ctx, conn, all[number])
-		}
-		if err != nil {
-			return fmt.Errorf("delete the keys of Redis: %w", err)
-		}
+	after, err := evicted(ctx, conn)
+	if err == nil && after > before {
+		err = fmt.Errorf("%d keys were evicted for lack of memory: raise the limit in spec.redis.resources", after-before)
 	}
-	return nil
+	return err
+}
+
+// evicted returns how many keys the server has deleted to stay below its maxmemory.
+func evicted(ctx context.Context, conn *redis.Conn) (count int, err error) {
+	info, err := conn.Info(ctx, "stats").Result()
+	if _, rest, found := strings.Cut(info, "\nevicted_keys:"); found {
+		_, err = fmt.Sscanf(rest, "%d", &count)
+	}
+	return count, err
 }
 
 // deleteOthers deletes all keys but these.
@@ -132,26 +165,20 @@ func scan(ctx context.Context, client *redis.Conn, do func(names []string) error
 func readKeys(ctx context.Context, client *redis.Conn) ([]Key, error) {
 	var keys []Key
 	err := scan(ctx, client, func(names []string) error {
-		values, lives := make([]*redis.StringCmd, len(names)), make([]*redis.DurationCmd, len(names))
+		values, ends := make([]*redis.StringCmd, len(names)), make([]*redis.Cmd, len(names))
 		_, err := client.Pipelined(ctx, func(p redis.Pipeliner) error {
 			for i, name := range names {
-				values[i], lives[i] = p.Dump(ctx, name), p.PTTL(ctx, name)
+				values[i], ends[i] = p.Dump(ctx, name), p.Do(ctx, "pexpiretime", name)
 			}
 			return nil
 		})
 		if err != nil && !errors.Is(err, redis.Nil) { // a key can expire meanwhile
 			return err
 		}
-		now := time.Now()
 		for i, name := range names {
-			if values[i].Err() != nil {
-				continue
+			if end, _ := ends[i].Int64(); values[i].Err() == nil && end != missingKey {
+				keys = append(keys, Key{Name: name, Value: values[i].Val(), Expires: max(end, 0)})
 			}
-			key := Key{Name: name, Value: values[i].Val()}
-			if life := lives[i].Val(); life > 0 {
-				key.Expires = now.Add(life)
-			}
-			keys = append(keys, key)
 		}
 		return nil
 	})
@@ -163,11 +190,7 @@ func writeKeys(ctx context.Context, client *redis.Conn, keys []Key) error {
 	for _, part := range batches(keys, size, batch, batchBytes) {
 		_, err := client.Pipelined(ctx, func(p redis.Pipeliner) error {
 			for _, key := range part {
-				life := time.Duration(0)
-				if !key.Expires.IsZero() {
-					life = max(time.Until(key.Expires), time.Millisecond)
-				}
-				p.RestoreReplace(ctx, key.Name, life, key.Value)
+				p.Do(ctx, "restore", key.Name, key.Expires, key.Value, "replace", "absttl")
 			}
 			return nil
 		})

@@ -4,52 +4,59 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// CountRedis counts the keys of all databases, and returns a digest of those that stay for ever. The server has to
-// allow the command DEBUG, because the values of DUMP differ between servers with the same data.
-func CountRedis(ctx context.Context, client *redis.Client) (*Redis, error) {
+// comparisonTime is longer than a backup and its comparison take.
+const comparisonTime = 6 * time.Hour
+
+// CountRedis counts the keys of all databases, and returns a digest of the data of a backup that began at a time. The
+// server has to allow the command DEBUG, because the values of DUMP differ between servers with the same data.
+func CountRedis(ctx context.Context, client *redis.Client, began time.Time) (*Redis, error) {
 	conn, done := connection(ctx, client)
 	defer done()
-	info, err := conn.Info(ctx, "keyspace").Result()
-	if err != nil {
-		return nil, fmt.Errorf("count the keys of Redis: %w", err)
-	}
 	total, digests := &Redis{}, map[string]string{}
-	for number, size := range Keyspaces(info) {
+	err := eachDatabase(ctx, conn, func(number int, size Redis) error {
 		total.Keys += size.Keys
 		total.Expiring += size.Expiring
-		if err = conn.Select(ctx, number).Err(); err == nil {
-			err = scan(ctx, conn, func(names []string) error { return addDigests(ctx, conn, number, names, digests) })
-		}
-		if err != nil {
-			return nil, fmt.Errorf("compare the keys of Redis: %w", err)
-		}
+		return scan(ctx, conn, func(names []string) error {
+			found, err := digestsOf(ctx, conn, names, began.Add(comparisonTime))
+			for name, digest := range found {
+				digests[strconv.Itoa(number)+" "+name] = digest
+			}
+			return err
+		})
+	})
+	if err != nil {
+		return nil, fmt.Errorf("compare the keys of Redis: %w", err)
+	}
+	libraries, err := conn.FunctionList(ctx, redis.FunctionListQuery{WithCode: true}).Result()
+	if err != nil {
+		return nil, fmt.Errorf("compare the functions of Redis: %w", err)
+	}
+	for _, library := range libraries {
+		digests["library "+library.Name] = library.Code
 	}
 	total.Digest = CountKeys(digests).Digest
 	return total, nil
 }
 
-// addDigests adds the digests of keys that do not expire. The name of a key follows the number of its database.
-func addDigests(
-	ctx context.Context, conn *redis.Conn, number int, names []string, digests map[string]string,
-) error {
-	lives, values := make([]*redis.DurationCmd, len(names)), make([]*redis.Cmd, len(names))
+// digestsOf returns the digests of those keys that last until a time.
+func digestsOf(ctx context.Context, conn *redis.Conn, names []string, until time.Time) (map[string]string, error) {
+	ends, values := make([]*redis.Cmd, len(names)), make([]*redis.Cmd, len(names))
 	_, err := conn.Pipelined(ctx, func(p redis.Pipeliner) error {
 		for i, name := range names {
-			lives[i], values[i] = p.PTTL(ctx, name), p.Do(ctx, "debug", "digest-value", name)
+			ends[i], values[i] = p.Do(ctx, "pexpiretime", name), p.Do(ctx, "debug", "digest-value", name)
 		}
 		return nil
 	})
-	if err != nil {
-		return err
-	}
+	digests := map[string]string{}
 	for i, name := range names {
-		if lives[i].Val() == -1 {
-			digests[strconv.Itoa(number)+" "+name] = fmt.Sprint(values[i].Val())
+		if end, _ := ends[i].Int64(); end == -1 || end > until.UnixMilli() {
+			digests[name] = fmt.Sprint(values[i].Val(), end)
 		}
 	}
-	return nil
+	return digests, err
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/snapshot"
 )
@@ -73,9 +74,9 @@ func (s Store) Adopt(unfinished, name string) error {
 	from, to := s.Path(unfinished), s.Path(name)
 	var err error
 	if _, missing := os.Stat(to); missing == nil {
-		err = errors.Join(datadir.Swap(from, to), os.RemoveAll(from))
+		err = errors.Join(datadir.Swap(from, to), confined.RemoveAll(from))
 	} else {
-		err = os.Rename(from, to)
+		err = confined.Rename(from, to)
 	}
 	if err != nil {
 		return err
@@ -84,7 +85,7 @@ func (s Store) Adopt(unfinished, name string) error {
 		return nil
 	}
 	next := s.Path(".latest")
-	return errors.Join(os.RemoveAll(next), os.Symlink(name, next), os.Rename(next, s.Path(latest)))
+	return errors.Join(confined.RemoveAll(next), confined.Symlink(name, next), confined.Rename(next, s.Path(latest)))
 }
 
 // Delete deletes a backup.
@@ -92,5 +93,5 @@ func (s Store) Delete(name string) error {
 	if !ValidName(name) { // a wrong name could delete all
 		return errors.New(name + " is not the name of a backup")
 	}
-	return os.RemoveAll(s.Path(name))
+	return confined.RemoveAll(s.Path(name))
 }

@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/pem"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/images"
 )
 
@@ -27,13 +27,13 @@ func hostBundle() ([]byte, error) {
 		return nil, err
 	}
 	if bundle == nil {
-		bundle, _ = os.ReadFile(systemBundle)
+		bundle, _ = confined.ReadFile(systemBundle)
 	}
 	public := map[string]bool{}
 	for _, list := range publicLists {
 		_ = filepath.WalkDir(list, func(file string, entry fs.DirEntry, err error) error {
 			if err == nil && !entry.IsDir() {
-				content, _ := os.ReadFile(file)
+				content, _ := confined.ReadFile(file)
 				for _, certificate := range certificates(content) {
 					public[string(certificate)] = true
 				}

@@ -1,10 +1,10 @@
 package build
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -13,6 +13,8 @@ import (
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
 
+	"github.com/paws360/pawskind/internal/confined"
+	"github.com/paws360/pawskind/internal/git"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -75,8 +77,8 @@ func listed(folder string, named []string) ([]string, error) {
 
 // list returns the names of git ls-files.
 func list(folder string, args ...string) ([]string, error) {
-	args = append([]string{"-C", folder, "ls-files", "-z", "--exclude-standard"}, args...)
-	out, err := exec.Command("git", args...).Output()
+	args = append([]string{"ls-files", "-z", "--exclude-standard"}, args...)
+	out, err := git.Command(context.Background(), folder, args...).Output()
 	if err != nil || len(out) == 0 {
 		return nil, err
 	}
@@ -132,7 +134,7 @@ func covers(patterns []string, name string) bool {
 func withoutIgnored(folder, dockerfile string, names []string) ([]string, error) {
 	var patterns []string
 	for _, file := range []string{dockerfile + ".dockerignore", ".dockerignore"} {
-		in, err := os.Open(filepath.Join(folder, file))
+		in, err := confined.Open(filepath.Join(folder, file))
 		if os.IsNotExist(err) {
 			continue
 		}

@@ -3,7 +3,6 @@ package build
 import (
 	gobuild "go/build"
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -11,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project/serve"
 )
 
@@ -37,7 +37,7 @@ func readGo(folder string) (goProject, error) {
 	for !exists(filepath.Join(module, "go.mod")) && module != filepath.Dir(module) {
 		module = filepath.Dir(module)
 	}
-	content, err := os.ReadFile(filepath.Join(module, "go.mod"))
+	content, err := confined.ReadFile(filepath.Join(module, "go.mod"))
 	if err != nil {
 		return goProject{}, err
 	}
@@ -81,7 +81,7 @@ func (p goProject) manifest(name string) bool {
 func (p goProject) imports(names []string) []string {
 	target := gobuild.Default
 	target.GOOS, target.CgoEnabled = "linux", p.Native
-	content, _ := os.ReadFile(filepath.Join(p.Root, p.Module, "go.mod"))
+	content, _ := confined.ReadFile(filepath.Join(p.Root, p.Module, "go.mod"))
 	var found []string
 	for _, name := range names {
 		folder, file := filepath.Split(filepath.Join(p.Root, name))
@@ -91,7 +91,7 @@ func (p goProject) imports(names []string) []string {
 		if matches, err := target.MatchFile(folder, file); err != nil || !matches {
 			continue
 		}
-		text, _ := os.ReadFile(filepath.Join(folder, file))
+		text, _ := confined.ReadFile(filepath.Join(folder, file))
 		for _, imported := range serve.GoImports(string(text)) {
 			if required(string(content), imported) {
 				found = append(found, imported)

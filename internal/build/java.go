@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/noregistry"
 )
 
@@ -61,7 +62,7 @@ func (p pom) property(names ...string) string {
 
 func readPom(folder string) (pom, error) {
 	var p pom
-	text, err := os.ReadFile(filepath.Join(folder, "pom.xml"))
+	text, err := confined.ReadFile(filepath.Join(folder, "pom.xml"))
 	if err != nil {
 		return p, err
 	}
@@ -165,7 +166,7 @@ func readGradle(folder string) (javaProject, error) {
 		filepath.Join(project.Root, "build.gradle"), filepath.Join(project.Root, "build.gradle.kts"),
 		filepath.Join(folder, "build.gradle"), filepath.Join(folder, "build.gradle.kts"),
 	} {
-		text, _ := os.ReadFile(file)
+		text, _ := confined.ReadFile(file)
 		if match := gradleJava.FindStringSubmatch(string(text)); match != nil {
 			project.Java, _ = strconv.Atoi(match[1])
 		}
@@ -178,7 +179,7 @@ var oldGradle = regexp.MustCompile(`/gradle-([1-7]\.|8\.[0-4]\b)`)
 
 // wrapperURL returns from where the project's wrapper gets Gradle, or nothing if there is no wrapper.
 func wrapperURL(root string) string {
-	text, _ := os.ReadFile(filepath.Join(root, "gradle/wrapper/gradle-wrapper.properties"))
+	text, _ := confined.ReadFile(filepath.Join(root, "gradle/wrapper/gradle-wrapper.properties"))
 	for line := range strings.Lines(string(text)) {
 		if url, found := strings.CutPrefix(strings.TrimSpace(line), "distributionUrl="); found {
 			return strings.ReplaceAll(url, `\:`, ":")

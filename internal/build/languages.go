@@ -1,13 +1,13 @@
 package build
 
 import (
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project/serve"
 )
 
@@ -32,7 +32,7 @@ var rubyWishes = map[string]*regexp.Regexp{
 // rubyVersion returns the version that a project asks for, and nothing if Debian's fits.
 func rubyVersion(folder string) string {
 	for _, file := range []string{".ruby-version", "Gemfile"} {
-		content, _ := os.ReadFile(filepath.Join(folder, file))
+		content, _ := confined.ReadFile(filepath.Join(folder, file))
 		if match := rubyWishes[file].FindSubmatch(content); match != nil {
 			return otherVersion(patch.ReplaceAllString(string(match[1]), "$1"), debianRuby, "3.4", "3.2", "3.1", "3.0", "2.7")
 		}
@@ -54,7 +54,7 @@ func dotNetRoot(folder string) string {
 	root := folder
 	for parent := folder; ; parent = filepath.Dir(parent) {
 		for _, name := range []string{"*.sln", "*.slnx", "Directory.Build.props", "Directory.Packages.props"} {
-			if found, _ := filepath.Glob(filepath.Join(parent, name)); len(found) > 0 {
+			if found, _ := confined.Glob(parent, name); len(found) > 0 {
 				root = parent
 			}
 		}
@@ -67,7 +67,7 @@ func dotNetRoot(folder string) string {
 // dotNetOf returns the version of a project, which can be set for all projects of the solution.
 func dotNetOf(root, projectFile string) string {
 	for _, file := range []string{projectFile, filepath.Join(root, "Directory.Build.props")} {
-		content, _ := os.ReadFile(file)
+		content, _ := confined.ReadFile(file)
 		if match := targetFramework.FindSubmatch(content); match != nil {
 			return string(match[1])
 		}

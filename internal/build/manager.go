@@ -1,10 +1,11 @@
 package build
 
 import (
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // manager is a package manager of Node.js.
@@ -35,7 +36,7 @@ var lockVersion = regexp.MustCompile(`(?m)^lockfileVersion: *'?(\d+)`)
 func managerOf(root, field string) manager {
 	field, _, _ = strings.Cut(field, "+") // a checksum
 	name, version, _ := strings.Cut(field, "@")
-	yarnLock, _ := os.ReadFile(filepath.Join(root, "yarn.lock"))
+	yarnLock, _ := confined.ReadFile(filepath.Join(root, "yarn.lock"))
 	switch {
 	case name == "pnpm" && version != "":
 		return pnpm(field)
@@ -55,8 +56,8 @@ func managerOf(root, field string) manager {
 
 // pnpmFor returns the version for a lock file. Settings in pnpm-workspace.yaml need version 10.
 func pnpmFor(root string) string {
-	lock, _ := os.ReadFile(filepath.Join(root, "pnpm-lock.yaml"))
-	workspace, _ := os.ReadFile(filepath.Join(root, "pnpm-workspace.yaml"))
+	lock, _ := confined.ReadFile(filepath.Join(root, "pnpm-lock.yaml"))
+	workspace, _ := confined.ReadFile(filepath.Join(root, "pnpm-workspace.yaml"))
 	if regexp.MustCompile(`(?m)^(overrides|onlyBuiltDependencies|ignoredBuiltDependencies|patchedDependencies):`).
 		Match(workspace) {
 		return pnpm10

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -12,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/Masterminds/semver/v3"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // packageJSON is the part of a package.json that matters for a build.
@@ -28,7 +29,7 @@ type packageJSON struct {
 
 func readPackage(folder string) (packageJSON, error) {
 	var p packageJSON
-	text, err := os.ReadFile(filepath.Join(folder, "package.json"))
+	text, err := confined.ReadFile(filepath.Join(folder, "package.json"))
 	if err != nil {
 		return p, err
 	}
@@ -144,7 +145,7 @@ var firstNumber = regexp.MustCompile(`^v?(\d+)`)
 
 // versionFile returns the major version in a file such as .nvmrc, as a constraint.
 func versionFile(folder, name string) string {
-	text, _ := os.ReadFile(filepath.Join(folder, name))
+	text, _ := confined.ReadFile(filepath.Join(folder, name))
 	if match := firstNumber.FindSubmatch(text); match != nil {
 		return "^" + string(match[1])
 	}

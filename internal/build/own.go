@@ -5,12 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/noregistry"
@@ -96,7 +96,7 @@ func (b *Builder) own(ctx context.Context, app project.App) (own, error) {
 	}
 	text, err := []byte(app.DockerfileText), error(nil)
 	if len(text) == 0 {
-		text, err = os.ReadFile(file)
+		text, err = confined.ReadFile(file)
 	}
 	if err != nil {
 		return o, fmt.Errorf("read the Dockerfile: %w", err)

@@ -2,13 +2,13 @@ package build
 
 import (
 	"maps"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project/serve"
 )
 
@@ -71,7 +71,7 @@ func readPython(folder string, s serve.Server) pythonProject {
 	p := pythonProject{Server: s, Version: pythonVersion(folder)}
 	text := ""
 	for _, install := range pythonInstalls {
-		content, err := os.ReadFile(filepath.Join(folder, install.file))
+		content, err := confined.ReadFile(filepath.Join(folder, install.file))
 		if err != nil {
 			continue
 		}
@@ -100,9 +100,9 @@ func readPython(folder string, s serve.Server) pythonProject {
 // importedFrameworks returns the frameworks that the files in a folder import.
 func importedFrameworks(folder string) []string {
 	var found []string
-	files, _ := filepath.Glob(filepath.Join(folder, "*.py"))
+	files, _ := confined.Glob(folder, "*.py")
 	for _, file := range files {
-		content, _ := os.ReadFile(file)
+		content, _ := confined.ReadFile(file)
 		for _, match := range frameworks.FindAllSubmatch(content, -1) {
 			found = append(found, string(match[1]))
 		}
@@ -125,7 +125,7 @@ var pythonWishes = []struct {
 // pythonVersion returns the version that a project asks for, and nothing if Debian's fits.
 func pythonVersion(folder string) string {
 	for _, wish := range pythonWishes {
-		content, _ := os.ReadFile(filepath.Join(folder, wish.file))
+		content, _ := confined.ReadFile(filepath.Join(folder, wish.file))
 		if match := wish.pattern.FindSubmatch(content); match != nil {
 			return otherVersion(string(match[1]), debianPython, "3.14", "3.12", "3.11", "3.10", "3.9")
 		}

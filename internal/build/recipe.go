@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -84,19 +85,19 @@ func (b *Builder) addFiles(image *images.Image, isManifest func(string) bool, re
 		if info, err := os.Lstat(filepath.Join(image.Context, name)); err != nil || !info.Mode().IsRegular() {
 			continue
 		}
-		content, err := os.ReadFile(filepath.Join(image.Context, name))
+		content, err := confined.ReadFile(filepath.Join(image.Context, name))
 		if err != nil {
 			return err
 		}
 		image.Files[added+"manifests/"+name] = content
 	}
 	for _, recipe := range recipes {
-		files, err := filepath.Glob(filepath.Join(b.Root, "images/recipes", recipe, "*"))
+		files, err := confined.Glob(b.Root, "images/recipes", recipe, "*")
 		if err != nil {
 			return err
 		}
 		for _, file := range files {
-			content, err := os.ReadFile(file)
+			content, err := confined.ReadFile(file)
 			if err != nil {
 				return err
 			}
@@ -233,7 +234,7 @@ func environment(env, args map[string]string) []byte {
 // which must be a possible one.
 func shownBy(root string, copied []string, isPossible func(kind string) bool) (folder, kind string) {
 	for _, pattern := range copied {
-		matches, _ := filepath.Glob(filepath.Join(root, pattern))
+		matches, _ := confined.Glob(root, pattern)
 		for _, match := range matches {
 			for folder = match; strings.HasPrefix(folder, root); folder = filepath.Dir(folder) {
 				for _, kind := range kindsOf(folder) {
@@ -264,7 +265,7 @@ func kindsOf(folder string) []string {
 		}
 	}
 	for _, name := range []string{"pom.xml", "build.gradle", "build.gradle.kts"} {
-		text, _ := os.ReadFile(filepath.Join(folder, name))
+		text, _ := confined.ReadFile(filepath.Join(folder, name))
 		if bytes.Contains(text, []byte("spring-boot")) || bytes.Contains(text, []byte("org.springframework.boot")) {
 			kinds = append(kinds, project.KindSpringBoot)
 		}

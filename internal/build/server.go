@@ -5,13 +5,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/project/serve"
@@ -24,7 +24,7 @@ func serversIn(folder string) ([]serve.Server, error) {
 		return nil, err
 	}
 	return serve.Find(serve.NewSources(names, func(name string) string {
-		content, _ := os.ReadFile(filepath.Join(folder, name))
+		content, _ := confined.ReadFile(filepath.Join(folder, name))
 		return string(content)
 	})), nil
 }

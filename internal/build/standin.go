@@ -1,13 +1,13 @@
 package build
 
 import (
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/noregistry"
 )
@@ -62,7 +62,7 @@ func compilesModules(sources images.Image) bool {
 		if !slices.Contains(locks, path.Base(name)) {
 			return false
 		}
-		text, err := os.ReadFile(file)
+		text, err := confined.ReadFile(file)
 		return err == nil && (compiler.Match(text) || nativeModule.Match(text))
 	})
 }

@@ -27,6 +27,7 @@ func (ui *UI) printBackup(out io.Writer, r keep.Saved) {
 	say("Backup created: %s/", project.Relative(r.Folder))
 	contents := map[string]string{
 		backup.PostgresFile: fmt.Sprintf("PostgreSQL pg_dump): %d rows", r.PostgresRows),
+		backup.RolesFile:    "PostgreSQL pg_dumpall --globals-only)",
 		backup.EtcdFile:     fmt.Sprintf("etcdctl snapshot save): %d keys", r.EtcdKeys),
 		backup.RedisFile:    fmt.Sprintf("Redis BGSAVE): %d keys", r.RedisKeys),
 	}

@@ -3,16 +3,16 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 
 	"github.com/paws360/pawskind/internal/ci/compare"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // CICompare compares a stored run with the jobs of a remote run, which the file contains. The
 // default is the newest run.
 func (a *App) CICompare(file, id string) error {
-	content, err := os.Open(file)
+	content, err := confined.Open(file)
 	if err != nil {
 		return problem.New(problem.RemoteUnreadable, "cannot read %s", file).Because(err)
 	}

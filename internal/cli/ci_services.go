@@ -2,9 +2,9 @@ package cli
 
 import (
 	"context"
-	"os"
 
 	"github.com/paws360/pawskind/internal/ci/services"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/problem"
@@ -30,6 +30,6 @@ func ciServices(w *workspace.Workspace, from string) *services.Provider {
 // databaseSettings returns the settings of the project that affect its databases. If they change,
 // jobs that use the databases run again.
 func databaseSettings(config *project.Config) string {
-	spec, _ := os.ReadFile(config.Environment) // there can be none; the start of the stack reports an unreadable file
+	spec, _ := confined.ReadFile(config.Environment) // there can be none; the start reports an unreadable file
 	return config.Profile + "\n" + string(spec)
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -76,6 +77,10 @@ func isBusy(err error) bool {
 
 // Up starts the databases, and sets variables of the services that depend on this one.
 func (p Provider) Up(ctx context.Context, a *App, name string) error {
+	if other, err := p.other(ctx, a); err != nil || other != "" {
+		return cmp.Or[error](err, problem.New(problem.OtherProject, "the cluster %s has the data of the Compose project %s",
+			a.Config.Name, other).Do("Give %s a cluster of its own: set PAWSKIND_NAME=%[1]s and PAWSKIND_PORTS=auto", p.Project))
+	}
 	service, err := join.ChooseService(ctx, a.Workspace, p.Project, name)
 	if err != nil {
 		return err
@@ -88,6 +93,35 @@ func (p Provider) Up(ctx context.Context, a *App, name string) error {
 		p.send("setenv", variable)
 	}
 	return err
+}
+
+// other returns the name of the Compose project that the cluster belongs to, if that is not this one.
+func (p Provider) other(ctx context.Context, a *App) (string, error) {
+	joined, err := a.Config.Joined()
+	if err != nil || joined == nil || p.Project == "" || joined.Name == p.Project {
+		return "", err
+	}
+	if _, nodes, err := a.Cluster(ctx); err != nil || len(nodes) == 0 {
+		return "", err
+	}
+	return joined.Name, nil
+}
+
+// Stop stops all databases, unless they belong to another Compose project.
+func (p Provider) Stop(ctx context.Context, a *App) error {
+	if other, err := p.other(ctx, a); err != nil || other != "" {
+		return err
+	}
+	p.send("info", "Stopping all databases. docker compose up starts them again; start does not")
+	return a.Stop(ctx)
+}
+
+// Down deletes the cluster, unless it belongs to another Compose project.
+func (p Provider) Down(ctx context.Context, a *App) error {
+	if other, err := p.other(ctx, a); err != nil || other != "" {
+		return err
+	}
+	return a.Down(ctx, false, "")
 }
 
 // Metadata prints the options of a provider service, as Docker Compose expects them.

@@ -95,6 +95,9 @@ func (a *App) Rebuild(ctx context.Context, name string) error {
 	if err := a.CheckRoom(ctx); err != nil {
 		return err
 	}
+	if err := a.AskConsent(ctx, a.ConfirmLoss, a.Existing(ctx, client)); err != nil {
+		return err
+	}
 	_, seconds, err := progress.During(a, func(p *progress.Progress) (any, error) {
 		return nil, appimages.All{Workspace: a.Workspace, Progress: p}.Rebuild(ctx, client, env, name)
 	})

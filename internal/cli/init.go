@@ -14,6 +14,8 @@ import (
 
 	"github.com/pmezard/go-difflib/difflib"
 
+	"github.com/paws360/pawskind/internal/confined"
+	"github.com/paws360/pawskind/internal/consent"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/project/plan"
@@ -46,6 +48,8 @@ type InitResult struct {
 	Compose string `json:"compose,omitempty"`
 	// Stack is what 'pawskind up' will run.
 	Stack project.Stack `json:"stack"`
+	// Wants is what it gets beyond the project's folder, if the user agrees.
+	Wants []consent.Want `json:"wants,omitempty"`
 }
 
 // Init writes pawskind.yaml for the application in a folder. It changes no pawskind.yaml that differs unless Force is
@@ -57,11 +61,12 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 	}
 	result := InitResult{
 		File: filepath.Join(folder, project.File), State: InitPrinted, Compose: found.Draft.Compose,
-		Stack: withoutArguments(found.Stack),
+		Stack: withoutArguments(found.Stack), Wants: consent.OfFound(folder, found.Stack),
 	}
 	content := found.Draft.Render()
 	if ui.Format == Text {
 		ui.showPlan(folder, found)
+		ui.showWants(result.Wants)
 	}
 	if !o.Print {
 		if result.State, err = ui.writeConfig(result.File, content, o.Force); err != nil {
@@ -110,7 +115,7 @@ func withoutArguments(stack project.Stack) project.Stack {
 
 // writeConfig writes the configuration file and returns its state.
 func (ui *UI) writeConfig(file, content string, force bool) (string, error) {
-	existing, err := os.ReadFile(file)
+	existing, err := confined.ReadFile(file)
 	switch {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return "", problem.New(problem.FileFailed, "cannot read %s", file).Because(err)

@@ -32,6 +32,7 @@ var kinds = [][2]string{
 	{sbom.Go, "Go"},
 	{sbom.NPM, "npm"},
 	{sbom.Maven, "Maven"},
+	{sbom.PyPI, "PyPI"},
 	{sbom.Unknown, "Other"},
 }
 

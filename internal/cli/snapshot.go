@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/githook"
-	"github.com/paws360/pawskind/internal/local/start"
+	"github.com/paws360/pawskind/internal/local/status"
+	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/snapshot"
 	"github.com/paws360/pawskind/internal/snapshot/keep"
 	"github.com/paws360/pawskind/internal/usage"
@@ -92,7 +93,13 @@ func (a *App) SnapshotSwitch(ctx context.Context) error {
 	if err != nil || !exchanged {
 		return err
 	}
-	quiet := *a.UI
-	quiet.Quiet = true
-	return start.Up(ctx, a.Workspace, &quiet, start.Options{Wait: true})
+	// Only pawskind up builds and runs what the branch's files say, which can be anybody's.
+	result, _, err := progress.During(a.quiet(), func(p *progress.Progress) (status.Health, error) {
+		return status.HealthCheck{Workspace: a.Workspace, Progress: p, Wait: true}.Run(ctx)
+	})
+	if err != nil {
+		return err
+	}
+	a.Note("If the branch has other services or images: pawskind up")
+	return result.Judge(ctx, a.Workspace, false)
 }

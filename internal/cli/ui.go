@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 
 	"golang.org/x/term"
@@ -40,6 +41,8 @@ type UI struct {
 	// Asks is set if a user can answer questions, and Redraws if the progress can redraw a line.
 	Asks, Redraws bool
 	Width         int
+	// Interrupted ends the wait for an answer.
+	Interrupted <-chan struct{}
 	// Rename, if set, replaces the names of commands in messages. A kubectl plugin is called in another way.
 	Rename func(string) string
 }
@@ -83,7 +86,21 @@ func (ui *UI) message(text string) string {
 	if ui.Rename != nil {
 		text = ui.Rename(text)
 	}
-	return text + "\n"
+	return plain(text) + "\n"
+}
+
+// ownColour matches what paint writes.
+var ownColour = regexp.MustCompile(`\x1b\[(0|2|3[123])m|\n`)
+
+// plain removes the control characters that names in a project's files can have. They could hide a note or change a
+// question.
+func plain(text string) string {
+	var clean strings.Builder
+	colours := append(ownColour.FindAllString(text, -1), "")
+	for i, part := range ownColour.Split(text, -1) {
+		clean.WriteString(logs.Plain(part) + colours[i])
+	}
+	return clean.String()
 }
 
 // Note prints a message to Err, unless Quiet is set.
@@ -140,9 +157,18 @@ func (ui *UI) ConfirmLoss(question string) error {
 }
 
 func (ui *UI) ask(question string) string {
-	_, _ = fmt.Fprint(ui.Err, question)
-	answer, _ := bufio.NewReader(ui.In).ReadString('\n')
-	return strings.TrimSpace(answer)
+	_, _ = fmt.Fprint(ui.Err, plain(question))
+	answers := make(chan string, 1)
+	go func() {
+		answer, _ := bufio.NewReader(ui.In).ReadString('\n')
+		answers <- answer
+	}()
+	select {
+	case answer := <-answers:
+		return strings.TrimSpace(answer)
+	case <-ui.Interrupted:
+		return ""
+	}
 }
 
 // Show prints a result as text, JSON or YAML.
@@ -220,7 +246,7 @@ func rows(out io.Writer, indent string, table [][]string) {
 			b.WriteString(cell)
 			b.WriteString(strings.Repeat(" ", widths[i]-len([]rune(cell))+2))
 		}
-		_, _ = fmt.Fprintln(out, indent+strings.TrimRight(b.String(), " "))
+		_, _ = fmt.Fprintln(out, indent+plain(strings.TrimRight(b.String(), " ")))
 	}
 }
 

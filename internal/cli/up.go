@@ -11,7 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/consent"
 	"github.com/paws360/pawskind/internal/local/start"
+	"github.com/paws360/pawskind/internal/logs"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/project"
@@ -39,18 +41,31 @@ func (a *App) Up(ctx context.Context, o UpOptions) error {
 // showPreview prints the environment that Up would apply.
 func (ui *UI) showPreview(preview *start.Preview) error {
 	ui.ShowNotes(preview.Notes)
+	ui.showWants(preview.Wants)
 	return ui.Show(preview, func(out io.Writer) {
 		_, _ = out.Write(preview.YAML)
+		comment := func(format string, args ...any) { _, _ = fmt.Fprintln(out, logs.Plain(fmt.Sprintf(format, args...))) }
 		for _, app := range slices.Sorted(maps.Keys(preview.Variables)) {
-			_, _ = fmt.Fprintf(out, "# Variables of %s: %s\n", app, strings.Join(preview.Variables[app], ", "))
+			comment("# Variables of %s: %s", app, strings.Join(preview.Variables[app], ", "))
 		}
 		for _, script := range preview.InitScripts {
-			_, _ = fmt.Fprintf(out, "# Fills a new database: %s\n", script)
+			comment("# Fills a new database: %s", script)
 		}
 		for _, address := range preview.Addresses {
-			_, _ = fmt.Fprintf(out, "# On this machine: %s %s\n", address.Name, address.Address)
+			comment("# On this machine: %s %s", address.Name, address.Address)
 		}
 	})
+}
+
+// showWants prints what a project wants beyond its own folder.
+func (ui *UI) showWants(wants []consent.Want) {
+	if ui.Format != Text || len(wants) == 0 {
+		return
+	}
+	ui.Note("Beyond the project's folder, if you agree at the start:")
+	for _, want := range wants {
+		ui.Note("  - %s", want)
+	}
 }
 
 // ShowStarted prints the result of a start.

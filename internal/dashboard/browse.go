@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // redirect is a page that opens a link.
@@ -24,16 +26,16 @@ func Browse(link, folder string) (forget func(), err error) {
 	if program == "" {
 		return forget, errors.New("there is no desktop")
 	}
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+	if err := confined.MkdirAll(folder, 0o755); err != nil {
 		return forget, err
 	}
 	name := filepath.Join(folder, "dashboard.html")
-	_ = os.Remove(name) // it can have other permissions
-	file, err := os.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+	_ = confined.Remove(name) // it can have other permissions
+	file, err := confined.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return forget, err
 	}
-	forget = func() { _ = os.Remove(name) }
+	forget = func() { _ = confined.Remove(name) }
 	if err := errors.Join(redirect.Execute(file, link), file.Close()); err != nil {
 		return forget, err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/artifacts"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/drill"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -74,13 +75,13 @@ func (s *Server) drills(_ *http.Request) (any, error) {
 
 func drillsIn(folder string) ([]Report, error) {
 	list := []Report{}
-	files, err := filepath.Glob(filepath.Join(folder, "*.json"))
+	files, err := confined.Glob(folder, "*.json")
 	if err != nil {
 		return nil, err
 	}
 	for _, file := range files {
 		var result drill.Result
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadFile(file)
 		if err != nil || json.Unmarshal(content, &result) != nil || result.Scenario == "" {
 			continue
 		}

@@ -104,7 +104,7 @@ func (s *Server) routes() http.Handler {
 	})
 	private.HandleFunc("GET /api/", http.NotFound)
 	for path, handle := range s.api() {
-		private.HandleFunc(path, handle)
+		private.HandleFunc(path, s.session.requireKey(handle))
 	}
 	private.Handle("GET "+drillReports, http.StripPrefix(drillReports, s.reports("drills")))
 	private.Handle("GET "+runReports, http.StripPrefix(runReports, s.reports("pipeline-artifacts")))

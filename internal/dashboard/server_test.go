@@ -71,6 +71,10 @@ func (p *page) request(method, address, body string, headers ...string) *http.Re
 	}
 	request, err := http.NewRequestWithContext(p.t.Context(), method, address, strings.NewReader(body))
 	require.NoError(p.t, err)
+	if query := request.URL.Query(); strings.HasPrefix(request.URL.Path, "/api/") && !query.Has("key") {
+		query.Set("key", p.server.session.pageKey)
+		request.URL.RawQuery = query.Encode()
+	}
 	for i := 0; i < len(headers); i += 2 {
 		request.Header.Set(headers[i], headers[i+1])
 	}

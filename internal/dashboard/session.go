@@ -18,8 +18,9 @@ type session struct {
 	hosts []string
 	// cookie is the name of the session cookie. It has the port in it, because browsers send cookies to all ports.
 	cookie string
-	// secret is the value of the cookie.
-	secret string
+	// secret is the value of the cookie. pageKey is what the page stores, and adds to its requests: a program at another
+	// port gets the cookie, but not that.
+	secret, pageKey string
 
 	mu sync.Mutex
 	// keys are those of the links that nobody has opened yet.
@@ -31,7 +32,7 @@ func newSession(address string) *session {
 	_, port, _ := net.SplitHostPort(address)
 	return &session{
 		hosts:  []string{address, "127.0.0.1:" + port, "localhost:" + port},
-		cookie: "pawskind-" + port, secret: rand.Text(), keys: map[string]bool{},
+		cookie: "pawskind-" + port, secret: rand.Text(), pageKey: rand.Text(), keys: map[string]bool{},
 	}
 }
 
@@ -68,7 +69,7 @@ func (s *session) open(w http.ResponseWriter, request *http.Request) {
 	http.SetCookie(w, &http.Cookie{
 		Name: s.cookie, Value: s.secret, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode,
 	})
-	reload(w, "/")
+	reload(w, "/#key="+s.pageKey)
 }
 
 // checkSource rejects requests that a page of another web site can have sent.
@@ -105,4 +106,15 @@ func (s *session) requireCookie(next http.Handler) http.Handler {
 			refuse(w, "This page needs a link. Press Enter where pawskind dashboard runs, or run it again.")
 		}
 	})
+}
+
+// requireKey admits only requests of the page itself.
+func (s *session) requireKey(next http.HandlerFunc) http.HandlerFunc {
+	return func(w http.ResponseWriter, request *http.Request) {
+		if subtle.ConstantTimeCompare([]byte(request.URL.Query().Get("key")), []byte(s.pageKey)) != 1 {
+			http.Error(w, "the request has no key", http.StatusUnauthorized)
+			return
+		}
+		next(w, request)
+	}
 }

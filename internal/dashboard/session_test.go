@@ -1,7 +1,9 @@
 package dashboard
 
 import (
+	"io"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,4 +63,17 @@ func TestSession_AcceptsLinksFromOtherSites(t *testing.T) {
 	text := make([]byte, 1000)
 	n, _ := response.Body.Read(text)
 	require.Contains(t, string(text[:n]), `content="0; url=/logs?level=error"`)
+}
+
+// A program at another port of the same address gets the cookie.
+func TestSession_NeedsMoreThanTheCookie(t *testing.T) {
+	p := openPage(t)
+	require.Equal(t, http.StatusUnauthorized, p.request(http.MethodGet, "/api/logs?key=", "").StatusCode)
+	action := p.request(http.MethodPost, "/api/action?key=guess", `{"command":"restart backend"}`, "Origin", p.address())
+	require.Equal(t, http.StatusUnauthorized, action.StatusCode)
+	for path, hasKey := range map[string]bool{"/": false, p.server.Link(): true} {
+		text, err := io.ReadAll(p.request(http.MethodGet, path, "").Body)
+		require.NoError(t, err)
+		require.Equal(t, hasKey, strings.Contains(string(text), p.server.session.pageKey), path)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/dev/names"
 	"github.com/paws360/pawskind/internal/pods"
 )
@@ -39,7 +40,7 @@ func exists(path ...string) bool {
 
 // NodeCommand returns the command that runs a Node.js project for development: its script dev or start.
 func NodeCommand(folder string) ([]string, error) {
-	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
+	content, err := confined.ReadFile(filepath.Join(folder, "package.json"))
 	if err != nil {
 		return nil, err
 	}

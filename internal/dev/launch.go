@@ -7,6 +7,8 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // Editors for which a launch configuration can be written.
@@ -50,10 +52,10 @@ func WriteLaunch(root, editor, app string, port int) (string, error) {
 	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
 		return path, fs.ErrExist
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+	if err := confined.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return path, err
 	}
-	return path, os.WriteFile(path, fmt.Appendf(nil, file.text, app, port), 0o644)
+	return path, confined.WriteFile(path, fmt.Appendf(nil, file.text, app, port), 0o644)
 }
 
 // usualDebugPort is the port that Java's tools propose.

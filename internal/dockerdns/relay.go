@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"github.com/google/nftables"
@@ -25,6 +26,8 @@ const (
 	answerWithin = 10 * time.Second
 	// maxMessage is more than any server sends by UDP.
 	maxMessage = 4096
+	// maxOpen limits the queries and connections of a pod, which take the memory of the agent. Clients ask again.
+	maxOpen = 64
 )
 
 var dockerServer = net.IPv4(127, 0, 0, 11).To4()
@@ -37,6 +40,21 @@ type relay struct {
 	server string
 	// domain is that of the pod's Services.
 	domain string
+	// open counts the queries and connections that are served.
+	open atomic.Int32
+}
+
+// serve calls do in the background. It returns false if too many others run.
+func (r *relay) serve(do func()) bool {
+	if r.open.Add(1) > maxOpen {
+		r.open.Add(-1)
+		return false
+	}
+	go func() {
+		defer r.open.Add(-1)
+		do()
+	}()
+	return true
 }
 
 // start opens a relay in a network namespace. Like Docker's server, it listens on free ports, so that the pod can use
@@ -78,11 +96,11 @@ func (r *relay) serveUDP() {
 			return
 		}
 		query := append([]byte(nil), buffer[:n]...)
-		go func() {
+		r.serve(func() {
 			if answer, err := r.resolve(query); err == nil {
 				_, _ = r.udp.WriteTo(answer, client)
 			}
-		}()
+		})
 	}
 }
 
@@ -122,19 +140,23 @@ func (r *relay) serveTCP() {
 		if err != nil {
 			return
 		}
-		go func() {
-			defer func() { _ = client.Close() }()
-			server, err := net.DialTimeout("tcp", r.server, answerWithin)
-			if err != nil {
-				return
-			}
-			go func() {
-				_, _ = io.Copy(server, client)
-				_ = server.Close()
-			}()
-			_, _ = io.Copy(client, server)
-		}()
+		if !r.serve(func() { r.pass(client) }) {
+			_ = client.Close()
+		}
 	}
+}
+
+func (r *relay) pass(client net.Conn) {
+	defer func() { _ = client.Close() }()
+	server, err := net.DialTimeout("tcp", r.server, answerWithin)
+	if err != nil {
+		return
+	}
+	go func() {
+		_, _ = io.Copy(server, client)
+		_ = server.Close()
+	}()
+	_, _ = io.Copy(client, server)
 }
 
 // redirect leads connections to Docker's DNS server to the ports of a relay.

@@ -157,3 +157,13 @@ func TestClusterServer(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "10.96.0.10:53", server)
 }
+
+func TestServe_LimitsWhatIsOpen(t *testing.T) {
+	r, answered := &relay{}, make(chan struct{})
+	for range maxOpen {
+		require.True(t, r.serve(func() { <-answered }))
+	}
+	require.False(t, r.serve(func() {}))
+	close(answered)
+	require.Eventually(t, func() bool { return r.serve(func() {}) }, time.Minute, time.Millisecond)
+}

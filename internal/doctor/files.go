@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/app"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/migrate"
 	"github.com/paws360/pawskind/internal/project"
@@ -81,7 +82,7 @@ func (p projectFiles) place(name, key, text string) string {
 // lineIn returns the first line of the files that contains the text, such as .env:3.
 func (p projectFiles) lineIn(files []string, text string) string {
 	for _, file := range files {
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadFile(file)
 		if err != nil {
 			continue
 		}

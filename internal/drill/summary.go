@@ -10,14 +10,14 @@ import (
 func Summarise(scenario, title string, runs []JudgedRun) Result {
 	result := Result{
 		NotTested: []string{AppNotTested},
-		Scenario: scenario,
-		Title:    title,
-		Verdict:  Void, // no runs prove nothing
-		Runs:     runs,
-		WriteGap: map[string]Distribution{},
-		ReadGap:  map[string]Distribution{},
-		Phases:   map[string]Distribution{},
-		Routing:  map[string]Distribution{},
+		Scenario:  scenario,
+		Title:     title,
+		Verdict:   Void, // no runs prove nothing
+		Runs:      runs,
+		WriteGap:  map[string]Distribution{},
+		ReadGap:   map[string]Distribution{},
+		Phases:    map[string]Distribution{},
+		Routing:   map[string]Distribution{},
 	}
 	if len(runs) > 0 {
 		result.Began = runs[0].Began

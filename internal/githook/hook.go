@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -48,7 +49,7 @@ func (h Hook) Remove(ctx context.Context, folder string) (string, error) {
 	if err != nil || !present {
 		return "", err
 	}
-	if err := os.Remove(file); err != nil {
+	if err := confined.Remove(file); err != nil {
 		return "", problem.New(problem.FileFailed, "cannot remove %s", file).Because(err)
 	}
 	return file, nil
@@ -60,7 +61,7 @@ func (h Hook) find(ctx context.Context, folder string) (file string, present boo
 	if err != nil {
 		return "", false, err
 	}
-	hooks, err := git(ctx, repo, "rev-parse", "--git-path", "hooks") // respects core.hooksPath
+	hooks, err := runGit(ctx, repo, "rev-parse", "--git-path", "hooks") // respects core.hooksPath
 	if err != nil {
 		return "", false, err
 	}
@@ -68,7 +69,7 @@ func (h Hook) find(ctx context.Context, folder string) (file string, present boo
 		hooks = filepath.Join(repo, hooks)
 	}
 	file = filepath.Join(hooks, h.event)
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", false, problem.New(problem.FileFailed, "cannot read %s", file).Because(err)
 	}
@@ -80,11 +81,11 @@ func (h Hook) find(ctx context.Context, folder string) (file string, present boo
 }
 
 func write(file, content string) error {
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+	if err := confined.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, []byte(content), 0o755); err != nil {
+	if err := confined.WriteFile(file, []byte(content), 0o755); err != nil {
 		return err
 	}
-	return os.Chmod(file, 0o755) // WriteFile keeps the mode of an existing file
+	return confined.Chmod(file, 0o755) // WriteFile keeps the mode of an existing file
 }

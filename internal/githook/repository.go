@@ -3,9 +3,9 @@ package githook
 import (
 	"context"
 	"os"
-	"os/exec"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/git"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -28,23 +28,22 @@ func UnsetVariables() {
 
 // Repository returns the root of the git repository that contains a folder.
 func Repository(ctx context.Context, folder string) (string, error) {
-	return git(ctx, folder, "rev-parse", "--show-toplevel")
+	return runGit(ctx, folder, "rev-parse", "--show-toplevel")
 }
 
 // Switched returns the names of the previous and the present branch after a checkout. A name is "" for a commit that is
 // no branch.
 func Switched(ctx context.Context, folder string) (from, to string, err error) {
-	if to, err = git(ctx, folder, "branch", "--show-current"); err != nil {
+	if to, err = runGit(ctx, folder, "branch", "--show-current"); err != nil {
 		return "", "", err
 	}
-	from, _ = git(ctx, folder, "rev-parse", "--abbrev-ref", "@{-1}") // the first checkout has no previous one
+	from, _ = runGit(ctx, folder, "rev-parse", "--abbrev-ref", "@{-1}") // the first checkout has no previous one
 	return from, to, nil
 }
 
-// git runs git in a folder and returns its output without trailing newlines.
-func git(ctx context.Context, folder string, args ...string) (string, error) {
-	command := exec.CommandContext(ctx, "git", args...)
-	command.Dir = folder
+// runGit runs git in a folder and returns its output without trailing newlines.
+func runGit(ctx context.Context, folder string, args ...string) (string, error) {
+	command := git.Command(ctx, folder, args...)
 	var stderr strings.Builder
 	command.Stderr = &stderr
 	out, err := command.Output()

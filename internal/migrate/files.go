@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // File is a migration.
@@ -90,7 +92,7 @@ func readFolder(folder string) ([]File, error) {
 		if !ok && !isCallback {
 			return nil
 		}
-		content, err := os.ReadFile(path)
+		content, err := confined.ReadData(path)
 		if err != nil {
 			return err
 		}

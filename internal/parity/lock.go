@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // LockFile is the name of the file with a target's facts, which a project checks in.
@@ -73,7 +75,7 @@ func IsLock(content []byte) bool {
 // ReadLock reads the contents of a lock file. source is its name for the facts.
 func ReadLock(source string, content []byte) (Facts, error) {
 	var l lock
-	if err := yaml.Unmarshal(content, &l); err != nil {
+	if err := yamltree.Unmarshal(content, &l); err != nil {
 		return Facts{}, fmt.Errorf("%s: %w", source, err)
 	}
 	if l.Version != lockVersion {

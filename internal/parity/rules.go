@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // Severity is how much a difference matters.
@@ -99,7 +101,7 @@ func (r *Rules) add(file []byte) error {
 		Group `yaml:",inline"`
 		Facts yaml.Node `yaml:"facts"`
 	}
-	if err := yaml.Unmarshal(file, &groups); err != nil {
+	if err := yamltree.Unmarshal(file, &groups); err != nil {
 		return err
 	}
 	for _, g := range groups {

@@ -97,6 +97,19 @@ func bootstrapConfig(env *v1alpha1.PawsEnvironment) map[string]any {
 	return config
 }
 
+// maxMembers is the limit of spec.postgres.replicas.
+const maxMembers = 9
+
+// anyStandby returns what stands in synchronous_standby_names in place of *, which any client of replication would
+// match. The first name keeps the list apart from one of known standbys. See images/patroni/patches.
+func anyStandby() string {
+	names := `"any member"`
+	for o := int32(1); o <= maxMembers; o++ {
+		names += `,"` + naming.Member(naming.Postgres, o) + `"`
+	}
+	return names
+}
+
 // Minimums are the lowest values that Patroni applies (CMDLINE_OPTIONS in its postgresql/config.py). It ignores lower
 // ones and uses its defaults.
 var Minimums = map[string]int{

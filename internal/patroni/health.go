@@ -155,8 +155,9 @@ func judgeSynchronous(spec v1alpha1.PostgresSpec, facts Facts) health.Synchronou
 	}
 	var acknowledge, stalled []string
 	for _, s := range leaders[0].Standbys {
+		_, isMember := facts.Member(s.Name)
 		switch {
-		case s.State != "streaming" || !s.Acknowledges():
+		case !isMember || s.State != "streaming" || !s.Acknowledges():
 		case s.Stalled():
 			stalled = append(stalled, s.Name)
 		default:

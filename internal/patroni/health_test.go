@@ -278,3 +278,11 @@ func stream(f *patroni.Facts, name string) {
 		patroni.Standby{Name: name, State: "streaming", SyncState: "async"},
 	)
 }
+
+// A client of logical replication, such as Debezium, has no copy that could take over.
+func TestVerdict_OnlyMembersConfirm(t *testing.T) {
+	facts := healthy()
+	facts.Members[0].Standbys = []patroni.Standby{{Name: "debezium", State: "streaming", SyncState: "quorum"}}
+	_, synchronous, _ := patroni.Verdict(v1alpha1.PostgresSpec{Replicas: 3}, facts)
+	require.False(t, synchronous.Active)
+}

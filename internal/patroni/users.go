@@ -71,7 +71,8 @@ func accessRules(spec v1alpha1.PostgresSpec) []string {
 	case accessTrust:
 		return []string{"local all all trust", "host all all all trust"}
 	case accessPassword:
-		return []string{"hostnossl all all all scram-sha-256"}
+		// The official image trusts its socket, too. Only processes in the pod reach it.
+		return []string{"local all all trust", "hostnossl all all all scram-sha-256"}
 	}
 	for _, u := range spec.Users {
 		if u.Plaintext {

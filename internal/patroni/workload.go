@@ -161,10 +161,11 @@ func container(env *v1alpha1.PawsEnvironment, image string) *coreac.ContainerApp
 			coreac.VolumeMount().WithName("tmp").WithMountPath("/tmp"),
 			coreac.VolumeMount().WithName("socket").WithMountPath(SocketDir),
 			coreac.VolumeMount().WithName("shm").WithMountPath("/dev/shm")).
-		// Patroni answers both paths without a query to PostgreSQL, so probes are cheap. A start can take long,
-		// if the member copies much data; the probe sees its end within a second.
-		WithStartupProbe(probe("/readiness", 1, 3, 3600)).
-		WithReadinessProbe(probe("/readiness", 5, 5, 2)).
+		// A member is ready while PostgreSQL runs. Patroni's /readiness fails on a standby without a leader, so a promoted
+		// one would join its Service late. A start can take long, if the member copies much data; the probe sees its end
+		// within a second.
+		WithStartupProbe(probe("/health", 1, 3, 3600)).
+		WithReadinessProbe(probe("/health", 5, 5, 2)).
 		WithLivenessProbe(probe("/liveness", 10, 5, 6))
 }
 
@@ -202,6 +203,7 @@ func environment(env *v1alpha1.PawsEnvironment) []*coreac.EnvVarApplyConfigurati
 		value("PATRONI_REPLICATION_SSLKEY", clientTLS+"/tls.key"),
 		value("PATRONI_REWIND_SSLMODE", "verify-full"),
 		value("PATRONI_REWIND_SSLROOTCERT", clientTLS+"/ca.crt"),
+		value("ANY_STANDBY", anyStandby()),
 		value("APP_DATABASE", naming.Database),
 		value("APP_USER", naming.DatabaseUser),
 	}

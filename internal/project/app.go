@@ -128,6 +128,10 @@ type Database struct {
 	// InitScripts are absolute paths of SQL files and shell scripts that run once, in this order, when the data
 	// is new.
 	InitScripts []string `json:"initScripts,omitempty"`
+	// InitLocale decides their exact order. It is empty for that of the bytes.
+	InitLocale string `json:"-"`
+	// InlineScripts are those of InitScripts that are no files of this machine, by their path in the service.
+	InlineScripts map[string][]byte `json:"-"`
 	// InitFiles are the files and folders of this machine that the service has where it looks for scripts.
 	InitFiles []Volume `json:"-"`
 	// Moved are the places of InitFiles by the paths that the first script has for them.
@@ -189,11 +193,20 @@ type Stack struct {
 	Replaced []string  `json:"-"`
 	// Staying are the services that stay in Docker Compose, with the ports that they publish.
 	Staying map[string][]int `json:"-"`
+	// Reads are the files of this machine whose content services get, besides their mounts.
+	Reads []Read `json:"-"`
+	// Secrets are the values of secret variables that the Compose file can refer to.
+	Secrets []string `json:"-"`
+	// Private are the folders with data outside of the local folder, without links. No service sees them.
+	Private []string `json:"-"`
 	// Files are the Compose files that were read, relative to the project's folder.
 	Files []string `json:"-"`
 	// Notes are what a user should know or check, in the order of the files.
 	Notes []Note `json:"notes,omitempty"`
 }
+
+// Read is a file of this machine whose content a service gets.
+type Read struct{ Service, Path string }
 
 // Network is a network of a Docker Compose project.
 type Network struct {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	"k8s.io/apimachinery/pkg/api/resource"
 )
 
 // fields returns the keys of an app in pawskind.yaml and where their values go.
@@ -86,6 +87,11 @@ func (a *App) complete(root string) error {
 			return fmt.Errorf("%s must be a number from 1 to 65535", key)
 		}
 	}
+	for key, limit := range map[string]string{"cpu": a.CPU, "memory": a.Memory} {
+		if _, err := resource.ParseQuantity(limit); limit != "" && err != nil {
+			return fmt.Errorf("%s must be a quantity such as 2, 500m or 512Mi", key)
+		}
+	}
 	if a.Startup != "" && !strings.HasPrefix(a.Startup, "/") {
 		return fmt.Errorf("startup must be the path of a page, such as /courses")
 	}
@@ -144,6 +150,9 @@ func (s Stack) Merge(declared []App) Stack {
 		}
 		if app.Dockerfile != "" || app.Kind != "" || app.Path != "" {
 			s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n Note) bool { return n.Unbuilt == app.Name })
+		}
+		if app.Privileged {
+			s.Notes = slices.DeleteFunc(slices.Clone(s.Notes), func(n Note) bool { return n.Privilege == app.Name })
 		}
 		s.Apps[i] = s.Apps[i].with(app)
 	}

@@ -5,7 +5,6 @@ package project
 import (
 	"fmt"
 	"net"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 )
 
@@ -93,6 +93,8 @@ type Config struct {
 	// SourceIgnored is the line of pawskind.yaml that names a source. It has no effect, because a cloned repository could
 	// have a build run its scripts on this machine.
 	SourceIgnored string
+	// DryRun is set if nothing may be written.
+	DryRun bool
 	// Timeout limits the wait for a healthy environment.
 	Timeout time.Duration
 
@@ -136,7 +138,7 @@ type Ports struct {
 }
 
 // LocalFolder is the folder of generated files in a project. It has the passwords.
-const LocalFolder = ".local"
+const LocalFolder = confined.Local
 
 // Local returns the folder of generated files, which git ignores.
 func (c *Config) Local() string { return filepath.Join(c.Root, LocalFolder) }
@@ -151,10 +153,16 @@ func (c *Config) CAFile() string { return filepath.Join(c.Local(), "ca.crt") }
 func (c *Config) PausedFile() string { return filepath.Join(c.Local(), "paused-"+c.Name) }
 
 // ForgetPause deletes that file. Every command that continues, stops or deletes the cluster does so.
-func (c *Config) ForgetPause() { _ = os.Remove(c.PausedFile()) }
+func (c *Config) ForgetPause() { _ = confined.Remove(c.PausedFile()) }
 
 // ClusterData returns the folder of the cluster's volumes. Each cluster of a project has its own.
 func (c *Config) ClusterData() string { return filepath.Join(c.DataDir, c.Name) }
+
+// Snapshots returns the folder with the snapshots of all clusters.
+func (c *Config) Snapshots() string { return filepath.Join(c.DataDir, ".snapshots") }
+
+// Backups returns the folder with the backups of all clusters.
+func (c *Config) Backups() string { return filepath.Join(c.Local(), "backups") }
 
 // Context returns the name of the kubeconfig context.
 func (c *Config) Context() string { return "kind-" + c.Name }

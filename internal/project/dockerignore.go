@@ -10,6 +10,8 @@ import (
 
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // dockerIgnore has the files that docker build leaves out of its context.
@@ -20,7 +22,7 @@ const dockerIgnore = ".dockerignore"
 func ExposingLocal(root string) []string {
 	own, _ := fs.Glob(os.DirFS(root), "?*"+dockerIgnore) // those of single Dockerfiles replace the general one
 	return slices.DeleteFunc(append([]string{dockerIgnore}, own...), func(name string) bool {
-		content, _ := os.ReadFile(filepath.Join(root, name))
+		content, _ := confined.ReadFile(filepath.Join(root, name))
 		patterns, _ := ignorefile.ReadAll(bytes.NewReader(content))
 		ignored, _ := patternmatcher.MatchesOrParentMatches(LocalFolder+"/data", patterns)
 		return ignored

@@ -4,12 +4,13 @@ import (
 	"bytes"
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // Change sets one value of pawskind.yaml.
@@ -23,7 +24,7 @@ type Change struct {
 
 // Edit returns the text of pawskind.yaml before and after changes. Comments and order stay.
 func (c *Config) Edit(changes []Change) (before, after []byte, err error) {
-	before, err = os.ReadFile(c.editable())
+	before, err = confined.ReadFile(c.editable())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, problem.New(problem.FileFailed, "cannot read %s", c.editable()).Because(err)
 	}
@@ -50,16 +51,16 @@ func (c *Config) Rewrite(content []byte) error {
 // ReplaceFile writes a new file in place of an existing one. It does not follow a symlink, which a repository can
 // contain.
 func ReplaceFile(name, content string) error {
-	file, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+"-*")
+	file, err := confined.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+"-*")
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.Remove(file.Name()) }()
+	defer func() { _ = confined.Remove(file.Name()) }()
 	_, err = file.WriteString(content)
 	if err := errors.Join(err, file.Chmod(0o644), file.Close()); err != nil {
 		return err
 	}
-	return os.Rename(file.Name(), name)
+	return confined.Rename(file.Name(), name)
 }
 
 // editable returns the path of pawskind.yaml, also if it does not exist yet.
@@ -72,7 +73,7 @@ func (c *Config) editable() string {
 
 func edit(content []byte, changes []Change) ([]byte, error) {
 	var document yaml.Node
-	if err := yaml.Unmarshal(content, &document); err != nil {
+	if err := yamltree.Unmarshal(content, &document); err != nil {
 		return nil, err
 	}
 	if document.Kind == 0 {

@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -25,7 +25,7 @@ func (c *Config) Joined() (*Joined, error) {
 	if c.joining {
 		return c.joined, nil
 	}
-	content, err := os.ReadFile(c.joinedFile())
+	content, err := confined.ReadFile(c.joinedFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -48,7 +48,7 @@ func (c *Config) KeepJoined() error {
 		return nil
 	}
 	if c.joined == nil {
-		if err := os.Remove(c.joinedFile()); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := confined.Remove(c.joinedFile()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return problem.New(problem.FileFailed, "cannot delete %s", c.joinedFile()).Because(err)
 		}
 		return nil
@@ -60,7 +60,7 @@ func (c *Config) KeepJoined() error {
 	if err := c.Prepare(); err != nil {
 		return err
 	}
-	if err := os.WriteFile(c.joinedFile(), append(content, '\n'), 0o600); err != nil {
+	if err := confined.WriteFile(c.joinedFile(), append(content, '\n'), 0o600); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", c.joinedFile()).Because(err)
 	}
 	return nil

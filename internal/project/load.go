@@ -13,8 +13,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/release"
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // flagOrigin is the origin of a value from a flag.
@@ -40,10 +42,11 @@ func Load(workingFolder string, env map[string]string, flags map[string]string) 
 	if file != "" {
 		root = filepath.Dir(file)
 	}
+	confined.Add(root)
 	l := loader{config: defaults(root)}
 	l.config.File = file
 	if file != "" {
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadFile(file)
 		if err != nil {
 			return nil, problem.New(problem.ConfigInvalid, "cannot read %s", file).Because(err)
 		}
@@ -69,17 +72,18 @@ func Load(workingFolder string, env map[string]string, flags map[string]string) 
 }
 
 // Named reports whether the name of the cluster comes from a flag or a variable instead of the project's files.
-func (c *Config) Named() bool {
-	origin := c.origins["name"]
-	return origin == flagOrigin || strings.HasPrefix(origin, "PAWSKIND_")
+func (c *Config) Named() bool { return c.ByUser("name") }
+
+// ByUser reports whether the value of a key comes from a flag or a variable, which no repository can set.
+func (c *Config) ByUser(key string) bool {
+	return c.origins[key] == flagOrigin || strings.HasPrefix(c.origins[key], "PAWSKIND_")
 }
 
 // CheckNodeImage returns an error if a file of the repository chooses a node image that is not one of kind's. A node
 // can do everything on this machine.
 func (c *Config) CheckNodeImage() error {
 	origin := c.origins["nodeImage"]
-	if c.NodeImage == "" || kindImage.MatchString(c.NodeImage) || origin == flagOrigin ||
-		strings.HasPrefix(origin, "PAWSKIND_") {
+	if c.NodeImage == "" || kindImage.MatchString(c.NodeImage) || c.ByUser("nodeImage") {
 		return nil
 	}
 	return problem.New(problem.ConfigForeign, "%s: the node image %s runs with the rights of root on this machine",
@@ -157,7 +161,7 @@ func (l *loader) addProblem(format string, args ...any) {
 // file sets the keys one by one, so that each error has a line number.
 func (l *loader) file(name string, content []byte) {
 	var document yaml.Node
-	if err := yaml.Unmarshal(content, &document); err != nil {
+	if err := yamltree.Unmarshal(content, &document); err != nil {
 		l.addProblem("%s: %s", name, strings.TrimPrefix(err.Error(), "yaml: "))
 		return
 	}
@@ -263,7 +267,7 @@ func (c *Config) complete() error {
 		}
 	}
 	if c.AuditPolicy != "" {
-		if _, err := os.ReadFile(c.AuditPolicy); err != nil {
+		if _, err := confined.ReadFile(c.AuditPolicy); err != nil {
 			return problem.New(problem.ConfigInvalid, "auditPolicy names a file that cannot be read").Because(err)
 		}
 	}

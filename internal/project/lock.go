@@ -8,19 +8,20 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // Prepare creates the folder of local files. Only the user can read it, and git ignores it.
 func (c *Config) Prepare() error {
-	if err := os.MkdirAll(c.Local(), 0o700); err != nil {
+	if err := confined.MkdirAll(c.Local(), 0o700); err != nil {
 		return problem.New(problem.FileFailed, "cannot create %s", c.Local()).Because(err)
 	}
 	ignore := filepath.Join(c.Local(), ".gitignore")
 	if _, err := os.Stat(ignore); err == nil {
 		return nil
 	}
-	if err := os.WriteFile(ignore, []byte("*\n"), 0o644); err != nil {
+	if err := confined.WriteFile(ignore, []byte("*\n"), 0o644); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", ignore).Because(err)
 	}
 	return nil
@@ -32,12 +33,12 @@ func (c *Config) Lock() (unlock func(), err error) {
 		return nil, err
 	}
 	name := filepath.Join(c.Local(), "lock")
-	file, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR|syscall.O_NOFOLLOW, 0o600) // a repository can contain a symlink
+	file, err := confined.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot open %s", name).Because(err)
 	}
 	if err := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
-		holder, _ := os.ReadFile(name)
+		holder, _ := confined.ReadFile(name)
 		_ = file.Close()
 		if errors.Is(err, syscall.EWOULDBLOCK) {
 			return nil, problem.New(

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io/fs"
 	"net"
-	"os"
 	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -22,7 +22,7 @@ func (c *Config) portsFile() string { return filepath.Join(c.Local(), "ports", c
 // readPorts takes over the ports that an earlier start chose.
 func (c *Config) readPorts() error {
 	c.chosen = map[string]int{}
-	content, err := os.ReadFile(c.portsFile())
+	content, err := confined.ReadFile(c.portsFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -130,15 +130,15 @@ func (c *Config) ChoosePorts() error {
 		c.chosen[name], taken[port], changed = port, true, true
 	}
 	c.applyPorts()
-	if !changed {
+	if !changed || c.DryRun {
 		return nil
 	}
 	content, err := json.MarshalIndent(c.chosen, "", "  ")
 	if err == nil {
-		err = os.MkdirAll(filepath.Dir(c.portsFile()), 0o755)
+		err = confined.MkdirAll(filepath.Dir(c.portsFile()), 0o755)
 	}
 	if err == nil {
-		err = os.WriteFile(c.portsFile(), content, 0o644)
+		err = confined.WriteFile(c.portsFile(), content, 0o644)
 	}
 	if err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", c.portsFile()).Because(err)
@@ -149,10 +149,10 @@ func (c *Config) ChoosePorts() error {
 // chosenPorts returns the ports of all clusters of the project. Those that do not run do not use theirs.
 func (c *Config) chosenPorts() map[int]bool {
 	all := map[int]bool{}
-	files, _ := filepath.Glob(filepath.Join(filepath.Dir(c.portsFile()), "*.json"))
+	files, _ := confined.Glob(filepath.Dir(c.portsFile()), "*.json")
 	for _, file := range files {
 		ports := map[string]int{}
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadFile(file)
 		if err != nil || json.Unmarshal(content, &ports) != nil {
 			continue // it is reported when its cluster is used
 		}

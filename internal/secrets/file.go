@@ -3,14 +3,16 @@ package secrets
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"errors"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
+	"github.com/paws360/pawskind/internal/git"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -44,7 +46,7 @@ func private(file string) (closed bool, err error) {
 		return false, nil
 	}
 	if err == nil {
-		err = os.Chmod(file, 0o600)
+		err = confined.Chmod(file, 0o600)
 	}
 	if err != nil {
 		return false, problem.New(problem.FileFailed, "cannot make %s private", file).Because(err)
@@ -55,12 +57,12 @@ func private(file string) (closed bool, err error) {
 // tracked reports whether git tracks the file. It returns false outside of a repository, and in the
 // repository of another user, where git refuses to run.
 func tracked(file string) bool {
-	git := exec.Command("git", "-C", filepath.Dir(file), "ls-files", "--error-unmatch", "--", filepath.Base(file))
-	return git.Run() == nil
+	return git.Command(context.Background(), filepath.Dir(file), "ls-files", "--error-unmatch", "--", filepath.Base(file)).
+		Run() == nil
 }
 
 func read(file string) ([]byte, error) {
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -104,14 +106,14 @@ func write(file string, content []byte) error {
 	fail := func(err error) error {
 		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 	}
-	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+	if err := confined.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		return fail(err)
 	}
-	temporary, err := os.CreateTemp(filepath.Dir(file), ".secrets-*") // mode 0600
+	temporary, err := confined.CreateTemp(filepath.Dir(file), ".secrets-*") // mode 0600
 	if err != nil {
 		return fail(err)
 	}
-	defer func() { _ = os.Remove(temporary.Name()) }()
+	defer func() { _ = confined.Remove(temporary.Name()) }()
 	if _, err = temporary.Write(content); err == nil {
 		err = temporary.Sync()
 	}
@@ -119,7 +121,7 @@ func write(file string, content []byte) error {
 		err = closing
 	}
 	if err == nil {
-		err = os.Rename(temporary.Name(), file)
+		err = confined.Rename(temporary.Name(), file)
 	}
 	if err != nil {
 		return fail(err)

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -59,7 +59,7 @@ func Previous(file string) (map[string]string, error) {
 // DeletePrevious deletes the old values after a rotation.
 func DeletePrevious(file string) error {
 	name := previousFile(file)
-	if err := os.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := confined.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return problem.New(problem.FileFailed, "cannot remove %s", name).Because(err)
 	}
 	return nil

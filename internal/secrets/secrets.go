@@ -5,10 +5,10 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -98,7 +98,7 @@ func DeleteGenerated(file string) error {
 		own = own || (line != "" && !strings.HasPrefix(line, "#"))
 	}
 	if !own {
-		if err := os.Remove(file); err != nil {
+		if err := confined.Remove(file); err != nil {
 			return problem.New(problem.FileFailed, "cannot remove %s", file).Because(err)
 		}
 		return nil

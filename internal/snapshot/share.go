@@ -5,10 +5,11 @@ import (
 	"crypto/sha256"
 	_ "embed"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 //go:embed share.sh
@@ -33,7 +34,7 @@ func (c Copier) Share(ctx context.Context, store Store, folder string) (int64, e
 			arguments = append(arguments, Store{mounted}.Data(one.Name))
 		}
 	}
-	if err := os.WriteFile(filepath.Join(store.Path(folder), sharedDescription), nil, 0o600); err != nil {
+	if err := confined.WriteFile(filepath.Join(store.Path(folder), sharedDescription), nil, 0o600); err != nil {
 		return 0, err
 	}
 	output, err := c.Data.Engine.Output(ctx, arguments...)

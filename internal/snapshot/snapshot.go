@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // Snapshot is a copy of a cluster's data.
@@ -71,7 +73,7 @@ func (s Store) List() ([]Snapshot, error) {
 	list := []Snapshot{}
 	for _, entry := range entries {
 		var one Snapshot
-		content, err := os.ReadFile(s.description(entry.Name()))
+		content, err := confined.ReadFile(s.description(entry.Name()))
 		if err == nil && json.Unmarshal(content, &one) == nil && one.Name == entry.Name() && one.Name != Temporary {
 			list = append(list, one)
 		}
@@ -95,21 +97,21 @@ func (s Store) Complete(one Snapshot, folder string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(s.description(folder), append(content, '\n'), 0o600)
+	return confined.WriteFile(s.description(folder), append(content, '\n'), 0o600)
 }
 
 // Create creates the store's folder. Git ignores it, because the data includes passwords.
 func (s Store) Create() error {
-	if err := os.MkdirAll(s.Folder, 0o700); err != nil {
+	if err := confined.MkdirAll(s.Folder, 0o700); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(s.Folder, ".gitignore"), []byte("*\n"), 0o600)
+	return confined.WriteFile(filepath.Join(s.Folder, ".gitignore"), []byte("*\n"), 0o600)
 }
 
 // RemoveEmpty removes the store's folder if it has no snapshots.
 func (s Store) RemoveEmpty() {
 	if list, err := os.ReadDir(s.Folder); err == nil && len(list) == 1 && list[0].Name() == ".gitignore" {
-		_ = os.RemoveAll(s.Folder)
-		_ = os.Remove(filepath.Dir(s.Folder))
+		_ = confined.RemoveAll(s.Folder)
+		_ = confined.Remove(filepath.Dir(s.Folder))
 	}
 }

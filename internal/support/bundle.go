@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/ci/mask"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -81,7 +82,7 @@ func (b *bundle) add(name string, read func() (any, error)) {
 
 // write writes the archive. Secrets are masked last, when all of them are known.
 func (b *bundle) write() error {
-	file, err := os.OpenFile(b.Result.File, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
+	file, err := confined.OpenFile(b.Result.File, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}

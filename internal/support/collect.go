@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/status"
 	"github.com/paws360/pawskind/internal/local/workspace"
@@ -28,9 +28,17 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 	b := newBundle(file)
 	values, _ := secrets.Read(w.Config.SecretsFile()) // a project that never started has none
 	b.hideProject(values, w.Config.Apps)
+	if stack, err := workspace.ReadStack(ctx, w.Config); err == nil {
+		b.hideProject(nil, stack.Apps)
+		for _, secret := range stack.Secrets { // a Compose file can write them into commands
+			b.masks.Add(secret)
+		}
+	} else {
+		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
+	}
 	b.add("versions.yaml", func() (any, error) { return status.ReadVersions(ctx, w, version), nil })
 	if w.Config.File != "" {
-		b.add("pawskind.yaml", func() (any, error) { return os.ReadFile(w.Config.File) })
+		b.add("pawskind.yaml", func() (any, error) { return confined.ReadFile(w.Config.File) })
 	}
 	if client, err := w.Client(ctx); err == nil {
 		b.addCluster(ctx, w, client)

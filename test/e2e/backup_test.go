@@ -22,6 +22,7 @@ func TestBackup_IsRestoredIntoTheRunningStack(t *testing.T) {
 		return rows
 	}
 	write("CREATE TABLE notes AS SELECT generate_series(1, 1000) AS n")
+	write("ALTER ROLE CURRENT_USER IN DATABASE paws360 SET work_mem = '7MB'")
 	require.NoError(t, cache(t).Set(t.Context(), "note", "saved", 0).Err())
 	ok(t, "etcdctl", "--", "put", "/app/note", "saved")
 	out := ok(t, "backup", "saved", "--verify").stdout
@@ -43,6 +44,7 @@ func TestBackup_IsRestoredIntoTheRunningStack(t *testing.T) {
 	require.Contains(t, out, "Restored from backup saved\n")
 	require.Contains(t, out, "etcd: 1 keys restored\n")
 	require.Equal(t, 1000, count("notes"))
+	require.Equal(t, 1, count("pg_db_role_setting WHERE 'work_mem=7MB' = ANY(setconfig)"))
 	value, err := cache(t).Get(t.Context(), "note").Result()
 	require.NoError(t, err)
 	require.Equal(t, "saved", value)
@@ -61,6 +63,7 @@ func TestBackup_IsRestoredIntoTheRunningStack(t *testing.T) {
 
 	ok(t, "restore", "saved", "--yes")
 	write("DROP TABLE notes")
+	write("ALTER ROLE CURRENT_USER IN DATABASE paws360 RESET work_mem")
 	ok(t, "etcdctl", "--", "del", "/app/note")
 	for line := range strings.Lines(ok(t, "snapshot", "list").stdout) {
 		if name, _, _ := strings.Cut(line, " "); strings.HasPrefix(name, "before-restore-") {

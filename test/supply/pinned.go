@@ -105,7 +105,8 @@ func pinnedPip(command string) bool {
 	isUnpinned := func(word string) bool {
 		return !strings.HasPrefix(word, "-") && !strings.HasPrefix(word, "$") && !strings.Contains(word, "==")
 	}
-	return strings.Contains(command, "pip") && found && !slices.ContainsFunc(strings.Fields(packages), isUnpinned)
+	return strings.Contains(command, "pip") && found &&
+		(strings.Contains(packages, "--require-hashes") || !slices.ContainsFunc(strings.Fields(packages), isUnpinned))
 }
 
 // release matches an image tag that is a version, such as 17 or 8.2.1.

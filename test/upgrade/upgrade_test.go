@@ -21,7 +21,7 @@ import (
 )
 
 // releases are the commits that users had.
-var releases = []string{"928f591", "b9cb039"}
+var releases = []string{"928f591", "b9cb039", "9042965"}
 
 func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 	if os.Getenv("PAWSKIND_TEST_UPGRADE") == "" {
@@ -35,28 +35,35 @@ func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 			run(t, root, "git", "worktree", "add", "--detach", old, commit)
 			t.Cleanup(func() { run(t, root, "git", "worktree", "remove", "--force", old) })
 			run(t, old, "make", "build")
-			name := "--name=from-" + commit
 			program := filepath.Join(root, "bin", "pawskind")
-			t.Cleanup(func() { run(t, old, program, "reset", name, "--confirm", "yes-delete-all-data") })
-			run(t, old, "bin/pawskind", "up", name, "--yes")
-			kubectl(t, old, commit, "create", "configmap", "of-the-user", "--from-literal=a=1")
-			redis(t, old, commit, "SET", "key", "value")
-
-			w := startWriter(t, old)
-			run(t, old, program, "up", name)
-			written := w.stop()
-			require.NotEmpty(t, written)
-			require.Equal(t, written, w.read(t), "every acknowledged row")
-			require.Contains(t, redis(t, old, commit, "GET", "key"), "value")
-			require.Contains(t, kubectl(t, old, commit, "get", "configmap", "of-the-user", "-o", "name"), "of-the-user")
-
-			run(t, old, program, "stop", name)
-			run(t, old, program, "up", name)
-			run(t, old, program, "down", name)
-			run(t, old, program, "up", name)
-			require.Equal(t, written, w.read(t), "every acknowledged row, in a new cluster")
+			t.Run("sample apps", func(t *testing.T) { updateSampleApps(t, commit, old, program) })
+			if commit != releases[0] { // it reads no Compose file
+				t.Run("compose", func(t *testing.T) { updateCompose(t, commit, filepath.Join(old, "bin/pawskind"), program) })
+			}
 		})
 	}
+}
+
+func updateSampleApps(t *testing.T, commit, old, program string) {
+	name := "--name=from-" + commit
+	t.Cleanup(func() { run(t, old, program, "reset", name, "--confirm", "yes-delete-all-data") })
+	run(t, old, "bin/pawskind", "up", name, "--yes")
+	kubectl(t, old, commit, "create", "configmap", "of-the-user", "--from-literal=a=1")
+	redis(t, old, commit, "SET", "key", "value")
+
+	w := startWriter(t, old)
+	run(t, old, program, "up", name)
+	written := w.stop()
+	require.NotEmpty(t, written)
+	require.Equal(t, written, w.read(t), "every acknowledged row")
+	require.Contains(t, redis(t, old, commit, "GET", "key"), "value")
+	require.Contains(t, kubectl(t, old, commit, "get", "configmap", "of-the-user", "-o", "name"), "of-the-user")
+
+	run(t, old, program, "stop", name)
+	run(t, old, program, "up", name)
+	run(t, old, program, "down", name)
+	run(t, old, program, "up", name)
+	require.Equal(t, written, w.read(t), "every acknowledged row, in a new cluster")
 }
 
 // writer inserts rows one by one and remembers those that were acknowledged.

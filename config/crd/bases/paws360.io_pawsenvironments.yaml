@@ -1307,14 +1307,14 @@ spec:
                           description: Database is created if it is missing, and belongs
                             to the user.
                           maxLength: 63
-                          pattern: ^[A-Za-z_][A-Za-z0-9_-]*$
+                          pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                           type: string
                         databases:
                           description: Databases are more databases that are created
                             if they are missing, and belong to the user.
                           items:
                             maxLength: 63
-                            pattern: ^[A-Za-z_][A-Za-z0-9_-]*$
+                            pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                             type: string
                           maxItems: 16
                           type: array
@@ -1324,7 +1324,7 @@ spec:
                             Name is the role. The roles postgres and paws360 exist already and keep their
                             passwords: an entry for them adds a database, or connections without TLS.
                           maxLength: 63
-                          pattern: ^[A-Za-z_][A-Za-z0-9_-]*$
+                          pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                           type: string
                           x-kubernetes-validations:
                           - message: this role belongs to the operator or to PostgreSQL

@@ -2,6 +2,10 @@
 # app's variables, and keeps the options that they have.
 java="-javaagent:/pawskind/java.jar -Dotel.javaagent.configuration-file=/pawskind/java.properties"
 java="$java -Dotel.javaagent.logging=none -Dotel.semconv-stability.opt-in=database"
+# Properties beat the app's own OTEL_ variables, which beat the file.
+java="$java -Dotel.sdk.disabled=false -Dotel.javaagent.enabled=true -Dotel.traces.exporter=otlp"
+java="$java -Dotel.exporter.otlp.traces.endpoint=http://127.0.0.1:4318/v1/traces"
+java="$java -Dotel.exporter.otlp.traces.protocol=http/protobuf"
 node="--require=/pawskind/node/register.cjs"
 
 write() { # The format has no way to write a single quote.

@@ -3,6 +3,7 @@ package keep
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/snapshot"
 	snapshots "github.com/paws360/pawskind/internal/snapshot/keep"
 )
@@ -41,6 +43,9 @@ func Restore(ctx context.Context, w *workspace.Workspace, user start.User, from 
 	backups, err := k.list()
 	if err != nil {
 		return nil, err
+	}
+	if from == "" {
+		backups = k.own(backups)
 	}
 	switch s, b := findSource(from, saved, backups); {
 	case s != "":
@@ -91,7 +96,11 @@ func restoreBackup(ctx context.Context, w *workspace.Workspace, user workspace.U
 		return nil, problem.OrInterrupted(ctx, err)
 	}
 	defer b.Close()
-	question := "The data of %s will be replaced by that of %s. The present data is kept as a snapshot. Continue?"
+	question := "The data of %s will be replaced by that of %s. The present data is kept as a snapshot. "
+	if b.Postgres != nil && !project.Within(Keeper{Workspace: w}.Store().Folder, absolute(path)) {
+		question += "Its SQL runs as PostgreSQL's superuser, who can also run programs in the leader's pod. "
+	}
+	question += "Continue?"
 	parts := strings.Join(Keeper{Workspace: w}.Parts(b.Manifest), ", ")
 	if err := user.ConfirmLoss(fmt.Sprintf(question, parts, b.Name)); err != nil {
 		return nil, err
@@ -105,6 +114,11 @@ func restoreBackup(ctx context.Context, w *workspace.Workspace, user workspace.U
 	result := restoreResult(b.Manifest)
 	result.Kept, result.Seconds = kept, seconds
 	return &result, nil
+}
+
+func absolute(path string) string {
+	path, _ = filepath.Abs(path) // without a working folder, it is empty
+	return path
 }
 
 func restoreResult(m backup.Manifest) Restored {

@@ -57,7 +57,7 @@ func Save(ctx context.Context, w *workspace.Workspace, user workspace.User, o Or
 	if err != nil {
 		return Saved{}, err
 	}
-	var unlogged []string
+	var unlogged, closed []string
 	result, seconds, err := progress.During(user, func(p *progress.Progress) (Saved, error) {
 		k.Progress = p
 		m, source, err := k.Save(ctx, copier, o)
@@ -68,7 +68,7 @@ func Save(ctx context.Context, w *workspace.Workspace, user workspace.User, o Or
 		if !o.Snapshot { // it is deleted already
 			source.Bytes = m.Bytes()
 		}
-		unlogged = m.Unlogged()
+		unlogged, closed = m.Unlogged(), m.Closed
 		return Saved{
 			Snapshot: source, Folder: k.Store().Path(o.Name), Files: m.Files, PostgresRows: m.Rows(),
 			EtcdKeys: m.Etcd.Keys, RedisKeys: m.Redis.Keys, Verified: o.Verify, Deleted: backup.Names(o.Expired),
@@ -79,6 +79,9 @@ func Save(ctx context.Context, w *workspace.Workspace, user workspace.User, o Or
 	}
 	if len(unlogged) > 0 {
 		w.Notify("WARNING: the rows of unlogged tables are not in the backup: %s", strings.Join(unlogged, ", "))
+	}
+	if len(closed) > 0 {
+		w.Notify("WARNING: databases that allow no connections are not in the backup: %s", strings.Join(closed, ", "))
 	}
 	result.Seconds = seconds
 	return result, nil
@@ -103,7 +106,7 @@ func (k Keeper) confirm(user workspace.User, o Order) ([]backup.Manifest, error)
 	if err != nil {
 		return nil, err
 	}
-	expired := backup.Expired(append([]backup.Manifest{{Name: o.Name}}, list...), o.Newest)
+	expired := backup.Expired(append([]backup.Manifest{{Name: o.Name}}, k.own(list)...), o.Newest)
 	switch {
 	case !user.CanAsk():
 		return expired, user.ConfirmLoss(fmt.Sprintf("All but the newest %d backups will be deleted. Continue?", o.Newest))

@@ -2,12 +2,14 @@ package keep
 
 import (
 	"errors"
+	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/snapshot"
@@ -56,4 +58,14 @@ func TestFindSource(t *testing.T) {
 	require.Equal(t, [2]string{"both", ""}, [2]string{s, b}, "a snapshot also has the volumes of apps")
 	s, b = findSource("", snapshots[:1], nil)
 	require.Equal(t, [2]string{}, [2]string{s, b})
+}
+
+func TestOwn_LeavesTheBackupsOfOtherClusters(t *testing.T) {
+	config := &project.Config{Name: "a", DataDir: t.TempDir()}
+	k := Keeper{Workspace: &workspace.Workspace{Config: config}}
+	list := []backup.Manifest{{Name: "of-a", Cluster: "a"}, {Name: "of-b", Cluster: "b"}, {Name: "format-1"}}
+	require.NoError(t, install.Folders(config.ClusterData(), nil))
+	require.Equal(t, []string{"of-a", "format-1"}, backup.Names(k.own(list)))
+	require.NoError(t, install.Folders(filepath.Join(config.DataDir, "b"), nil))
+	require.Equal(t, []string{"of-a"}, backup.Names(k.own(list)))
 }

@@ -5,12 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/backup/pgtools"
 	"github.com/paws360/pawskind/internal/backup/scratch"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/images"
 )
 
@@ -32,7 +33,7 @@ func (k Keeper) create(ctx context.Context, s source, m backup.Manifest, verify 
 	if verify {
 		steps = append(steps, func() error { return k.verify(ctx, draft) })
 	}
-	err := errors.Join(os.RemoveAll(draft.Folder), os.MkdirAll(draft.Folder, 0o700))
+	err := errors.Join(confined.RemoveAll(draft.Folder), confined.MkdirAll(draft.Folder, 0o700))
 	for _, step := range steps {
 		if err == nil { // each starts a server with a copy of some of the data
 			err = k.CheckRoomFor(ctx, s.bytes)
@@ -45,7 +46,7 @@ func (k Keeper) create(ctx context.Context, s source, m backup.Manifest, verify 
 		err = store.Adopt(unfinished, m.Name)
 	}
 	if err != nil {
-		return m, errors.Join(err, os.RemoveAll(draft.Folder))
+		return m, errors.Join(err, confined.RemoveAll(draft.Folder))
 	}
 	return draft.Manifest, nil
 }
@@ -67,16 +68,29 @@ func (k Keeper) dumpPostgres(ctx context.Context, data string, draft *backup.Dra
 		return err
 	}
 	defer server.Close()
-	_, main := k.DatabaseLogin()
-	return addDatabases(ctx, server, main, draft)
-}
-
-// addDatabases writes the dumps of all databases in which users have created something, and that of the project's apps.
-func addDatabases(ctx context.Context, server *scratch.Postgres, main string, draft *backup.Draft) error {
-	databases, err := server.Databases(ctx)
+	databases, err := databasesIn(ctx, server.Server)
 	if err != nil {
 		return err
 	}
+	_, main := k.DatabaseLogin()
+	return addDatabases(ctx, server.Server, databases, main, draft)
+}
+
+// databasesIn returns the databases of a server with their contents.
+func databasesIn(ctx context.Context, server pgtools.Server) ([]backup.Database, error) {
+	databases, err := server.Databases(ctx)
+	for i, d := range databases {
+		if err == nil && !d.Closed {
+			databases[i].Contents, err = server.Contents(ctx, d.Name)
+		}
+	}
+	return databases, err
+}
+
+// addDatabases writes the roles of a server, and the dumps of its databases. main is that of the project's apps.
+func addDatabases(
+	ctx context.Context, server pgtools.Server, databases []backup.Database, main string, draft *backup.Draft,
+) (err error) {
 	if !slices.ContainsFunc(databases, func(d backup.Database) bool { return d.Name == main }) {
 		return fmt.Errorf("the database %s of the project's apps is missing", main)
 	}
@@ -84,12 +98,8 @@ func addDatabases(ctx context.Context, server *scratch.Postgres, main string, dr
 		return err
 	}
 	for _, database := range databases {
-		database.Main = database.Name == main
-		empty, err := server.IsEmpty(ctx, database.Name)
-		if err != nil {
-			return err
-		}
-		if empty && !database.Main {
+		if database.Main = database.Name == main; database.Closed {
+			draft.Closed = append(draft.Closed, database.Name)
 			continue
 		}
 		write := func(out io.Writer) error { return server.Dump(ctx, database.Name, out) }
@@ -97,7 +107,13 @@ func addDatabases(ctx context.Context, server *scratch.Postgres, main string, dr
 			return err
 		}
 	}
-	return nil
+	return draft.Add(backup.RolesFile, func(out io.Writer) error {
+		script, err := server.Roles(ctx)
+		if err == nil {
+			_, err = io.WriteString(out, script)
+		}
+		return err
+	})
 }
 
 func (k Keeper) dumpEtcd(ctx context.Context, data string, draft *backup.Draft) error {
@@ -126,7 +142,7 @@ func (k Keeper) dumpRedis(ctx context.Context, data string, draft *backup.Draft)
 		return err
 	}
 	defer server.Close()
-	if draft.Redis, err = server.Count(ctx); err != nil {
+	if draft.Redis, err = server.Count(ctx, draft.Time); err != nil {
 		return err
 	}
 	return draft.Add(backup.RedisFile, func(out io.Writer) error { return server.Dump(ctx, out) })

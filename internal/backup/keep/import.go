@@ -1,6 +1,7 @@
 package keep
 
 import (
+	"archive/tar"
 	"bufio"
 	"bytes"
 	"compress/gzip"
@@ -11,45 +12,82 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/backup"
-	"github.com/paws360/pawskind/internal/backup/scratch"
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // importedDatabase is the database into which a dump without a name of its own is read.
 const importedDatabase = "imported"
 
-// read makes a backup of a file that pg_dump or pg_dumpall has written, or of a dump of Redis. The file can be
-// compressed with gzip. The folder of the backup has to exist.
-func (k Keeper) read(ctx context.Context, file, folder string) (backup.Draft, error) {
-	k.Progress.Show(5, "Reading %s", filepath.Base(file))
-	b := backup.Draft{Folder: folder, Manifest: backup.Manifest{Name: filepath.Base(file), Time: time.Now().UTC()}}
-	in, err := os.Open(file)
+// read makes a backup of what pg_dump or pg_dumpall has written, or of a dump of Redis. A file can be compressed with
+// gzip. The folder of the backup has to exist.
+func (k Keeper) read(ctx context.Context, path, folder string) (backup.Draft, error) {
+	k.Progress.Show(5, "Reading %s", filepath.Base(path))
+	b := backup.Draft{Folder: folder, Manifest: backup.Manifest{Name: filepath.Base(path), Time: time.Now().UTC()}}
+	in, size, err := openDump(path)
 	if err != nil {
 		return b, err
 	}
 	defer func() { _ = in.Close() }()
-	size, err := sizeOf(in)
-	if err != nil {
-		return b, err
-	}
 	if err := k.CheckRoomFor(ctx, 2*size); err != nil { // for a copy of the file, and for the server that reads it
 		return b, err
 	}
 	content, err := uncompressed(in)
+	if err == nil {
+		err = k.importDump(ctx, content, &b)
+	}
 	if err != nil {
-		return b, fmt.Errorf("read %s: %w", file, err)
-	}
-	read := k.importPostgres
-	if start, _ := content.Peek(5); string(start) == "REDIS" {
-		read = k.importRedis
-	}
-	if err := read(ctx, content, &b); err != nil {
-		return b, fmt.Errorf("read %s: %w", file, err)
+		return b, fmt.Errorf("read %s: %w", path, err)
 	}
 	return b, b.Complete()
+}
+
+func (k Keeper) importDump(ctx context.Context, content *bufio.Reader, b *backup.Draft) error {
+	header, _ := content.Peek(backup.RDBHeader) // a shorter file is none of Redis
+	switch isRedis, err := backup.IsRDB(header); {
+	case err != nil:
+		return err
+	case isRedis:
+		return k.importRedis(ctx, content, b)
+	}
+	return k.importPostgres(ctx, content, b)
+}
+
+// isDumpFolder reports whether pg_dump --format=directory has written a folder.
+func isDumpFolder(path string) bool {
+	_, err := os.Stat(filepath.Join(path, "toc.dat"))
+	return err == nil
+}
+
+// openDump opens a file, or a folder as a tar archive, and returns its size.
+func openDump(path string) (in io.ReadCloser, size int64, err error) {
+	if !isDumpFolder(path) {
+		file, err := confined.Open(path)
+		if err != nil {
+			return nil, 0, err
+		}
+		size, err = sizeOf(file)
+		if err != nil {
+			_ = file.Close()
+		}
+		return file, size, err
+	}
+	entries, err := os.ReadDir(path)
+	for _, entry := range entries {
+		if info, err := entry.Info(); err == nil {
+			size += info.Size()
+		}
+	}
+	reader, writer := io.Pipe()
+	go func() {
+		archive := tar.NewWriter(writer)
+		writer.CloseWithError(errors.Join(archive.AddFS(os.DirFS(path)), archive.Close()))
+	}()
+	return reader, size, err
 }
 
 // sizeOf returns how many bytes a file has without the compression of gzip, or less: gzip notes only that of the last
@@ -86,11 +124,7 @@ func uncompressed(in io.Reader) (*bufio.Reader, error) {
 }
 
 func (k Keeper) importPostgres(ctx context.Context, dump io.Reader, b *backup.Draft) error {
-	image, err := k.postgresImage(ctx)
-	if err != nil {
-		return err
-	}
-	server, err := scratch.NewPostgres(ctx, image)
+	server, err := k.newPostgres(ctx)
 	if err != nil {
 		return err
 	}
@@ -98,7 +132,7 @@ func (k Keeper) importPostgres(ctx context.Context, dump io.Reader, b *backup.Dr
 	if err := server.Import(ctx, importedDatabase, dump); err != nil {
 		return err
 	}
-	databases, err := server.Databases(ctx)
+	databases, err := databasesIn(ctx, server.Server)
 	if err != nil {
 		return err
 	}
@@ -107,7 +141,10 @@ func (k Keeper) importPostgres(ctx context.Context, dump io.Reader, b *backup.Dr
 	if err != nil {
 		return err
 	}
-	return addDatabases(ctx, server, main, b)
+	databases = slices.DeleteFunc(databases, func(d backup.Database) bool {
+		return d.Name == importedDatabase && d.Name != main
+	})
+	return addDatabases(ctx, server.Server, databases, main, b)
 }
 
 // mainDatabase returns the imported database that gets the place of the project's own one.
@@ -143,6 +180,6 @@ func (k Keeper) importRedis(ctx context.Context, dump io.Reader, b *backup.Draft
 		return err
 	}
 	var err error
-	b.Redis, err = k.restoredRedis(ctx, b.Folder)
+	b.Redis, err = k.restoredRedis(ctx, *b)
 	return err
 }

@@ -1,16 +1,20 @@
 package keep
 
 import (
+	"bufio"
 	"bytes"
 	"compress/gzip"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/local/images"
 )
 
 func TestMainDatabase(t *testing.T) {
@@ -39,6 +43,33 @@ func TestMainDatabase(t *testing.T) {
 		if test.problem != "" {
 			require.ErrorContains(t, err, test.problem)
 		}
+	}
+}
+
+func TestImport_ReadsAllFormatsOfPgDump(t *testing.T) {
+	t.Parallel()
+	s := startPostgres(t, images.DefaultPostgres)
+	s.sql("shop", "CREATE TABLE items AS SELECT generate_series(1, 1000) AS n")
+	for _, format := range []string{"plain", "custom", "tar", "directory"} {
+		folder := t.TempDir()
+		unpack := exec.Command("tar", "-xf", "-", "-C", folder)
+		var archive bytes.Buffer
+		require.NoError(t, s.Run(t.Context(), nil, &archive, "sh", "-c", `cd "$(mktemp -d)" &&
+			pg_dump --host="$0" --username=postgres --format="$1" --file=dump shop && tar -cf - dump`, s.Socket, format))
+		unpack.Stdin = &archive
+		require.NoError(t, unpack.Run())
+		in, _, err := openDump(filepath.Join(folder, "dump"))
+		require.NoError(t, err)
+		require.NoError(t, s.Run(t.Context(), nil, nil, "rm", "-rf", s.Socket+"/import.dump"))
+		require.NoError(t, s.scratch.Import(t.Context(), format, in), format)
+		require.NoError(t, in.Close())
+		require.Equal(t, "1000\n", s.sql(format, "SELECT count(*) FROM items"), format)
+	}
+}
+
+func TestImportDump_RefusesUnreadableDumpsOfRedisByName(t *testing.T) {
+	for header, name := range map[string]string{"VALKEY080\xfa": "Valkey 9", "REDIS0013\xfa": "newer Redis"} {
+		require.ErrorContains(t, Keeper{}.importDump(t.Context(), bufio.NewReader(strings.NewReader(header)), nil), name)
 	}
 }
 

@@ -2,15 +2,19 @@
 package keep
 
 import (
+	"cmp"
 	"context"
+	"io/fs"
+	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/paws360/pawskind/internal/backup"
 	"github.com/paws360/pawskind/internal/backup/scratch"
-	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
+	"github.com/paws360/pawskind/internal/patroni"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 )
@@ -25,7 +29,7 @@ type Keeper struct {
 
 // Store returns the store of the project's backups.
 func (k Keeper) Store() backup.Store {
-	return backup.Store{Folder: filepath.Join(k.Config.Local(), "backups")}
+	return backup.Store{Folder: k.Config.Backups()}
 }
 
 // list returns the backups, the newest first.
@@ -37,14 +41,25 @@ func (k Keeper) list() ([]backup.Manifest, error) {
 	return list, nil
 }
 
-// image returns the image with a database's server that the container engine has. If there is none, it is built.
+// own returns the backups that this cluster has made. Those of format 1 name none: they count if the project has the
+// data of no other cluster.
+func (k Keeper) own(list []backup.Manifest) []backup.Manifest {
+	entries, _ := os.ReadDir(k.Config.DataDir)
+	alone := !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		_, unmarked := os.Stat(filepath.Join(k.Config.DataDir, e.Name(), install.DataMark))
+		return e.Name() != k.Config.Name && unmarked == nil
+	})
+	return slices.DeleteFunc(slices.Clone(list), func(m backup.Manifest) bool {
+		return m.Cluster != k.Config.Name && (m.Cluster != "" || !alone)
+	})
+}
+
+// image returns the image with a database's server that pawskind up runs. Another one of this name can be of another
+// checkout, and lack what the data needs.
 func (k Keeper) image(ctx context.Context, name string) (scratch.Image, error) {
 	e, err := k.Engine(ctx)
 	if err != nil {
 		return scratch.Image{}, err
-	}
-	if ref := datadir.NewestImage(ctx, e, name); ref != "" {
-		return scratch.Image{Engine: e, Ref: ref, Project: k.Config.Local()}, nil
 	}
 	if k.Config.Source == "" {
 		return scratch.Image{}, k.Config.NoSource()
@@ -64,4 +79,18 @@ func (k Keeper) postgresImage(ctx context.Context) (scratch.Image, error) {
 		return scratch.Image{}, err
 	}
 	return k.image(ctx, install.PostgresImage(env))
+}
+
+// newPostgres starts an empty server like the environment's, or of the version that is rehearsed.
+func (k Keeper) newPostgres(ctx context.Context) (*scratch.Postgres, error) {
+	env, err := k.Desired(ctx)
+	if err != nil {
+		return nil, err
+	}
+	env.Spec.Postgres.Version = cmp.Or(k.verifyVersion, env.Spec.Postgres.Version)
+	image, err := k.image(ctx, install.PostgresImage(env))
+	if err != nil {
+		return nil, err
+	}
+	return scratch.NewPostgres(ctx, image, patroni.Locale(env.Spec.Postgres))
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -21,7 +22,7 @@ type Opened struct {
 // Close deletes what was written to open the backup.
 func (o Opened) Close() {
 	if o.temporary != "" {
-		_ = os.RemoveAll(o.temporary)
+		_ = confined.RemoveAll(o.temporary)
 	}
 }
 
@@ -31,7 +32,7 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 	if err != nil {
 		return nil, problem.New(problem.BackupMissing, "there is no backup, snapshot or file %s", path)
 	}
-	if !info.IsDir() {
+	if !info.IsDir() || isDumpFolder(path) {
 		return k.openFile(ctx, path)
 	}
 	opened := &Opened{Draft: backup.Draft{Folder: path}}
@@ -49,7 +50,7 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 }
 
 func (k Keeper) openFile(ctx context.Context, path string) (*Opened, error) {
-	folder, err := os.MkdirTemp(k.Config.Local(), "restore-")
+	folder, err := confined.MkdirTemp(k.Config.Local(), "restore-")
 	if err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot create a folder in %s", k.Config.Local()).Because(err)
 	}

@@ -1,166 +1,254 @@
 package keep
 
 import (
+	"cmp"
 	"context"
-	"crypto/sha256"
 	_ "embed"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/paws360/pawskind/internal/backup"
-	"github.com/paws360/pawskind/internal/dev/databases"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/backup/pgtools"
 )
-
-// Prefixes of databases while a backup is restored: of the new data before it is in use, and of the replaced data.
-const (
-	working   = "pawskind~"
-	prefixNew = working + "new~"
-	prefixOld = working + "old~"
-)
-
-// workingName returns the name that a database has meanwhile. PostgreSQL would cut a long one.
-func workingName(prefix, database string) string {
-	hash := sha256.Sum256([]byte(database))
-	return prefix + hex.EncodeToString(hash[:16])
-}
 
 // restorer is a role that owns everything while a dump of another environment is read.
 const restorer = "pawskind_restore"
 
-// postgres is the running PostgreSQL.
+// postgres restores a backup into a server: the running leader, or a new server for a comparison.
 type postgres struct {
-	admin *pgx.Conn
-	// exec runs a command in the leader's pod.
-	exec func(context.Context, workspace.Exec) error
-	// leader is the name of that pod.
-	leader string
-	// user is the one of the project's apps.
-	user string
-	// created are the roles that the restore has created.
+	pgtools.Server
+	// user and database are those of the project's apps.
+	user, database string
+	// created are the roles that the restore has created, as quoted names.
 	created []string
 }
 
-// prepare fills a new database from a dump. The change gives it the name of the present one.
-func (p *postgres) prepare(ctx context.Context, d backup.Database, name string, dump io.Reader) (change, error) {
-	fresh, old := workingName(prefixNew, name), workingName(prefixOld, name)
+// differs is the error that restored data is not what was saved.
+type differs []string
+
+func (d differs) Error() string {
+	const shown = 5
+	if len(d) > shown {
+		return fmt.Sprintf("%s; and %d more differences", strings.Join(d[:shown], "; "), len(d)-shown)
+	}
+	return strings.Join(d, "; ")
+}
+
+func failOn(differences []string) error {
+	if len(differences) == 0 {
+		return nil
+	}
+	return differs(differences)
+}
+
+// isOwn reports whether a backup is of an environment like this one. Then everything gets its owner back. Otherwise
+// the roles and databases of the server keep what they have.
+func (p *postgres) isOwn(m backup.Manifest) bool { return m.User == p.user }
+
+// isBuiltIn reports whether each server has a database.
+func isBuiltIn(d backup.Database) bool {
+	return !d.Main && (d.Name == "postgres" || d.Name == "template1")
+}
+
+// databasesOf returns those of a backup that are restored. Another environment can have an empty one with the name
+// that the main one gets here.
+func (p *postgres) databasesOf(m backup.Manifest) []backup.Database {
+	return slices.DeleteFunc(slices.Clone(m.Postgres), func(d backup.Database) bool {
+		return len(d.Tables) == 0 && !d.Main && (isBuiltIn(d) && !p.isOwn(m) || d.Name == p.database)
+	})
+}
+
+// nameOf returns the name that a database of a backup gets.
+func (p *postgres) nameOf(d backup.Database) string {
+	if d.Main {
+		return p.database
+	}
+	return d.Name
+}
+
+// prepare creates the missing roles, fills new databases, and compares them with the backup. It returns the changes
+// that put the databases in their places, and the one for the other roles, which cannot be undone.
+func (p *postgres) prepare(ctx context.Context, b backup.Draft, show func(share float64, file string)) (
+	changes []change, roles change, err error,
+) {
+	saved, err := b.Roles(b.Folder)
+	if err != nil {
+		return nil, roles, err
+	}
+	present, err := p.Roles(ctx)
+	if err != nil {
+		return nil, roles, fmt.Errorf("read the roles: %w", err)
+	}
+	plan := backup.PlanRoles(saved, present, p.isOwn(b.Manifest))
+	p.created = plan.Created
+	if err := p.setRoles(ctx, plan.First, p.isOwn(b.Manifest)); err != nil {
+		return nil, roles, err
+	}
+	list := p.databasesOf(b.Manifest)
+	for i, d := range list {
+		show(float64(i)/float64(len(list)), d.File)
+		if !d.Main && d.Name == p.database {
+			return nil, roles, fmt.Errorf("two databases of the backup would be called %s", d.Name)
+		}
+		filled, err := p.fill(ctx, b, d)
+		if err != nil {
+			return nil, roles, fmt.Errorf("the database %s: %w", d.Name, err)
+		}
+		if filled {
+			changes = append(changes, p.exchange(p.nameOf(d)))
+		}
+	}
+	return changes, p.changeRoles(plan.Last), nil
+}
+
+// setRoles runs statements about roles. With compare, it checks their effect.
+func (p *postgres) setRoles(ctx context.Context, statements []string, compare bool) error {
+	if _, err := p.SQL(context.WithoutCancel(ctx), "postgres", statements...); err != nil {
+		return fmt.Errorf("restore the roles: %w", err)
+	}
+	if !compare {
+		return nil
+	}
+	return p.compareRoles(ctx, statements)
+}
+
+func (p *postgres) compareRoles(ctx context.Context, statements []string) error {
+	if len(statements) == 0 {
+		return nil
+	}
+	now, err := p.Roles(ctx)
+	if err != nil {
+		return fmt.Errorf("read the roles: %w", err)
+	}
+	return failOn(backup.MissingRoles(statements, now))
+}
+
+// changeRoles returns the change of roles that the server has. It is one transaction.
+func (p *postgres) changeRoles(statements []string) change {
+	committed := false
 	return change{
-		what:  "the database " + name,
-		apply: func(ctx context.Context) error { return databases.Exchange(ctx, p.admin, name, fresh, old) },
-		undo:  func(ctx context.Context) error { return p.putBack(ctx, name) },
-	}, p.fill(ctx, d, name, dump)
+		what: "the roles",
+		apply: func(ctx context.Context) error {
+			if len(statements) == 0 {
+				return nil
+			}
+			if err := p.setRoles(ctx, slices.Concat([]string{"BEGIN"}, statements, []string{"COMMIT"}), false); err != nil {
+				return err
+			}
+			committed = true
+			return p.compareRoles(ctx, statements)
+		},
+		undo: func(context.Context) error {
+			if committed {
+				return errors.New("they have the settings of the backup")
+			}
+			return nil
+		},
+	}
 }
 
-// putBack gives the replaced database its name again. The restored one gets its working name.
-func (p *postgres) putBack(ctx context.Context, name string) error {
-	fresh, old := workingName(prefixNew, name), workingName(prefixOld, name)
-	unused, err := databases.Exists(ctx, p.admin, fresh)
-	if err != nil || unused {
-		return err
+//go:embed superuser.sql
+var superuserStatement string
+
+// fill creates a database of a backup under its working name. It returns false for a built-in one that need not be
+// replaced.
+func (p *postgres) fill(ctx context.Context, b backup.Draft, d backup.Database) (filled bool, err error) {
+	name, own := p.nameOf(d), p.isOwn(b.Manifest)
+	fresh, owner := workingName(prefixNew, name), d.Owner
+	var inherited, reading []string
+	if !own {
+		if owner, inherited, err = p.inherit(ctx, d, fresh); err != nil {
+			return false, err
+		}
 	}
-	replaced, err := databases.Exists(ctx, p.admin, old)
+	if owner != d.Owner { // everything gets the owner of the database
+		reading = []string{"--no-owner", "--no-acl"}
+	}
+	var saved backup.Schema
+	if err := withFile(b.Folder, d.File, func(dump io.Reader) (err error) {
+		saved, err = p.SchemaOf(ctx, dump, reading...)
+		return err
+	}); err != nil {
+		return false, err
+	}
+	if isBuiltIn(d) && len(d.Tables)+len(d.Values) == 0 {
+		present, err := p.Schema(ctx, name)
+		if err != nil || len(present.Lacks(saved))+len(saved.Lacks(present)) == 0 {
+			return false, err
+		}
+	}
+	create, properties := saved.Creation(fresh)
+	creation := slices.Concat([]string{create}, inherited, properties)
+	if _, err := p.SQL(context.WithoutCancel(ctx), "postgres", creation...); err != nil {
+		return false, err
+	}
+	if err := withFile(b.Folder, d.File, func(dump io.Reader) error {
+		if owner != d.Owner {
+			return p.loadFor(ctx, owner, fresh, dump)
+		}
+		return p.Load(ctx, fresh, dump)
+	}); err != nil {
+		return false, err
+	}
+	if !own {
+		saved = saved.Inside()
+	}
+	return true, p.compare(ctx, fresh, saved, d.Contents, reading)
+}
+
+// compare returns an error if a database differs from what was saved.
+func (p *postgres) compare(
+	ctx context.Context, database string, schema backup.Schema, contents backup.Contents, flags []string,
+) error {
+	restored, err := p.Schema(ctx, database, flags...)
 	if err != nil {
 		return err
 	}
-	if !replaced {
-		return databases.Rename(ctx, p.admin, name, fresh)
-	}
-	return databases.Exchange(ctx, p.admin, name, old, fresh)
-}
-
-// clean deletes what only a restore needs, also after a killed command.
-func (p *postgres) clean(ctx context.Context) error {
-	ctx = context.WithoutCancel(ctx)
-	rows, err := p.admin.Query(ctx, "SELECT datname FROM pg_database WHERE starts_with(datname, $1)", working)
-	if err != nil {
-		return fmt.Errorf("list the databases: %w", err)
-	}
-	names, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	for _, name := range names {
-		err = errors.Join(err, databases.Drop(ctx, p.admin, name))
-	}
+	rows, err := p.Contents(ctx, database)
 	if err != nil {
 		return err
 	}
-	return execute(ctx, p.admin, "DROP ROLE IF EXISTS "+restorer) // it owned objects in all of them
+	return failOn(append(restored.Lacks(schema), rows.Lacks(contents)...))
 }
 
-// discard deletes everything that a failed restore has created.
-func (p *postgres) discard(ctx context.Context) error {
-	err := p.clean(ctx)
-	for _, role := range p.created {
-		err = errors.Join(err, execute(ctx, p.admin, "DROP ROLE IF EXISTS "+pgx.Identifier{role}.Sanitize()))
+// inherit returns the owner of a database from another environment, and the statements that give it the owner,
+// privileges and settings of the one that it replaces. Without one, it keeps its owner if the server had that role.
+func (p *postgres) inherit(ctx context.Context, d backup.Database, fresh string) (string, []string, error) {
+	all, err := p.Databases(ctx)
+	if err != nil {
+		return "", nil, err
 	}
+	if i := slices.IndexFunc(all, func(other backup.Database) bool { return other.Name == p.nameOf(d) }); i >= 0 {
+		present, err := p.Schema(ctx, all[i].Name)
+		_, properties := present.Creation(fresh)
+		return all[i].Owner, properties, err
+	}
+	roles, err := pgtools.Query[string](ctx, p.Server, "postgres", "SELECT to_json(rolname) FROM pg_roles")
+	owner := ""
+	if slices.Contains(roles, d.Owner) && !slices.Contains(p.created, quote(d.Owner)) {
+		owner = d.Owner
+	}
+	owner = cmp.Or(owner, p.user)
+	return owner, []string{"ALTER DATABASE " + quote(fresh) + " OWNER TO " + quote(owner)}, err
+}
+
+// loadFor reads a dump, and gives all its objects to one role.
+func (p *postgres) loadFor(ctx context.Context, owner, database string, dump io.Reader) error {
+	const create = "DO $$BEGIN CREATE ROLE " + restorer + " SUPERUSER; EXCEPTION WHEN duplicate_object THEN END$$"
+	if _, err := p.SQL(ctx, database, create); err != nil {
+		return err
+	}
+	if err := p.Load(ctx, database, dump, "--no-owner", "--role="+restorer); err != nil {
+		return err
+	}
+	_, err := p.SQL(ctx, database, superuserStatement, "REASSIGN OWNED BY "+restorer+" TO "+quote(owner),
+		"DROP OWNED BY "+restorer)
 	return err
 }
 
-var (
-	//go:embed present.sql
-	presentQuery string
-	//go:embed superuser.sql
-	superuserStatement string
-)
-
-// fill creates the new database and reads the dump.
-func (p *postgres) fill(ctx context.Context, d backup.Database, name string, dump io.Reader) error {
-	var present backup.Present
-	if err := p.admin.QueryRow(context.WithoutCancel(ctx), presentQuery, name).Scan(&present); err != nil {
-		return fmt.Errorf("read the properties of the database %s: %w", name, err)
-	}
-	fresh, owner := workingName(prefixNew, name), present.OwnerOf(d, p.user)
-	for _, role := range present.Missing(d) {
-		p.created = append(p.created, role.Name)
-	}
-	if err := execute(ctx, p.admin, present.CreationOf(d, fresh, owner)...); err != nil {
-		return err
-	}
-	if d.Owner == owner {
-		return p.load(ctx, fresh, dump)
-	}
-	// The dump is of another environment. Here, everything belongs to the owner of the database.
-	if !slices.Contains(present.Roles, restorer) {
-		if err := execute(ctx, p.admin, "CREATE ROLE "+restorer+" SUPERUSER"); err != nil {
-			return err
-		}
-	}
-	if err := p.load(ctx, fresh, dump, "--no-owner", "--role="+restorer); err != nil {
-		return err
-	}
-	config := p.admin.Config()
-	config.Database = fresh
-	inside, err := pgx.ConnectConfig(ctx, config)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = inside.Close(context.WithoutCancel(ctx)) }()
-	return execute(ctx, inside, superuserStatement,
-		"REASSIGN OWNED BY "+restorer+" TO "+pgx.Identifier{owner}.Sanitize(), "DROP OWNED BY "+restorer)
-}
-
-// load reads a dump on the leader. Its last write waits for a standby, and so for all others.
-func (p *postgres) load(ctx context.Context, database string, dump io.Reader, options ...string) error {
-	command := []string{
-		"env", "PGOPTIONS=-c synchronous_commit=local", "pg_restore", "--host=" + patroni.SocketDir,
-		"--username=" + patroni.Superuser, "--dbname=" + database, "--exit-on-error",
-	}
-	return p.exec(ctx, workspace.Exec{Pod: p.leader, Command: append(command, options...), In: dump})
-}
-
-// execute runs statements. PostgreSQL does not log them, because they can have verifiers of passwords. An interruption
-// does not stop them: it would close the connection, which is needed to clean up.
-func execute(ctx context.Context, conn *pgx.Conn, statements ...string) error {
-	for _, statement := range append([]string{
-		"SET log_statement = none", "SET log_min_error_statement = panic", "SET log_min_duration_statement = -1",
-	}, statements...) {
-		if _, err := conn.Exec(context.WithoutCancel(ctx), statement); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+func quote(name string) string { return pgx.Identifier{name}.Sanitize() }

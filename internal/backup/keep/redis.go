@@ -8,9 +8,9 @@ import (
 	"github.com/paws360/pawskind/internal/backup"
 )
 
-// changeRedis returns the change that replaces the keys of a running Redis.
-func changeRedis(client *redis.Client, wanted map[int][]backup.Key) change {
-	var present map[int][]backup.Key
+// changeRedis returns the change that replaces the data of a running Redis.
+func changeRedis(client *redis.Client, wanted *backup.RedisData) change {
+	var present *backup.RedisData
 	return change{
 		what: "Redis",
 		apply: func(ctx context.Context) (err error) {

@@ -3,12 +3,12 @@ package keep
 import (
 	"context"
 	"errors"
-	"fmt"
-	"io"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/backup/pgtools"
 	"github.com/paws360/pawskind/internal/backup/scratch"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/snapshot"
@@ -22,11 +22,11 @@ func (k Keeper) Restore(ctx context.Context, b backup.Draft) (kept string, err e
 	failed := func(err error) error {
 		return problem.OrInterrupted(ctx, problem.New(problem.RestoreFailed, "%s was not restored", b.Name).Because(err))
 	}
-	t, err := k.connect(ctx, k.names(b.Manifest))
+	t, err := k.connect(ctx)
 	if err != nil {
 		return "", failed(err)
 	}
-	defer t.close()
+	defer func() { _ = t.redis.Close() }()
 	k.Progress.Show(20, "Saving the present data")
 	store := snapshots.Keeper{Workspace: k.Workspace}
 	defer store.Store().RemoveEmpty()
@@ -82,21 +82,19 @@ func (k Keeper) checkRoom(ctx context.Context, m backup.Manifest) error {
 	return k.CheckRoomFor(ctx, needed)
 }
 
-// prepare returns the changes that replace the data. It also returns those from before an error.
-func (k Keeper) prepare(ctx context.Context, t target, b backup.Draft) ([]change, error) {
-	var changes []change
+// prepare returns the changes that replace the data.
+func (k Keeper) prepare(ctx context.Context, t target, b backup.Draft) (changes []change, err error) {
 	if err := errors.Join(k.checkRoom(ctx, b.Manifest), t.postgres.clean(ctx)); err != nil {
 		return nil, err
 	}
-	for i, d := range b.Postgres {
-		k.Progress.Show(35+30*i/len(b.Postgres), "Reading %s", d.File)
-		err := withFile(b.Folder, d.File, func(dump io.Reader) error {
-			c, err := t.postgres.prepare(ctx, d, k.nameOf(d), dump)
-			changes = append(changes, c)
-			return err
+	var last []change
+	if b.Postgres != nil {
+		var roles change
+		changes, roles, err = t.postgres.prepare(ctx, b, func(share float64, file string) {
+			k.Progress.Show(35+int(30*share), "Reading %s", file)
 		})
-		if err != nil {
-			return changes, fmt.Errorf("read %s: %w", d.File, err)
+		if last = append(last, roles); err != nil {
+			return nil, err
 		}
 	}
 	if b.Etcd != nil {
@@ -109,39 +107,26 @@ func (k Keeper) prepare(ctx context.Context, t target, b backup.Draft) ([]change
 	}
 	if b.Redis != nil {
 		k.Progress.Show(75, "Reading %s", backup.RedisFile)
-		return changes, k.withRedis(ctx, b.Folder, func(server *scratch.Redis) error {
+		err = k.withRedis(ctx, b.Folder, func(server *scratch.Redis) error {
 			client := server.Client()
 			defer func() { _ = client.Close() }()
-			keys, err := backup.ReadRedis(ctx, client)
-			changes = append(changes, changeRedis(t.redis, keys))
+			data, err := backup.ReadRedis(ctx, client)
+			changes = append(changes, changeRedis(t.redis, data))
 			return err
 		})
 	}
-	return changes, nil
-}
-
-// nameOf returns the name that a database of a backup gets.
-func (k Keeper) nameOf(d backup.Database) string {
-	if d.Main {
-		_, name := k.DatabaseLogin()
-		return name
-	}
-	return d.Name
-}
-
-// names returns the names of the databases that a backup replaces in PostgreSQL.
-func (k Keeper) names(m backup.Manifest) (names []string) {
-	for _, d := range m.Postgres {
-		names = append(names, k.nameOf(d))
-	}
-	return names
+	return append(changes, last...), err
 }
 
 // Parts names the databases that a backup replaces.
 func (k Keeper) Parts(m backup.Manifest) []string {
-	var parts []string
-	for _, name := range k.names(m) {
-		parts = append(parts, "PostgreSQL's database "+name)
+	var parts, names []string
+	p := k.restorer(pgtools.Server{})
+	for _, d := range p.databasesOf(m) {
+		names = append(names, p.nameOf(d))
+	}
+	if len(names) > 0 {
+		parts = append(parts, "PostgreSQL ("+strings.Join(names, ", ")+")")
 	}
 	if m.Etcd != nil {
 		parts = append(parts, "etcd")

@@ -3,7 +3,6 @@ package keep
 import (
 	"context"
 	"errors"
-	"strings"
 
 	"github.com/paws360/pawskind/internal/backup"
 	"github.com/paws360/pawskind/internal/problem"
@@ -54,7 +53,8 @@ func (k Keeper) save(ctx context.Context, copier snapshot.Copier, o Order) (
 	if saved, err = store.Save(ctx, copier, snapshot.Temporary); err != nil {
 		return m, saved, err
 	}
-	m = backup.Manifest{Name: o.Name, Time: saved.Time, Snapshot: o.Snapshot}
+	user, _ := k.DatabaseLogin()
+	m = backup.Manifest{Name: o.Name, Time: saved.Time, Cluster: k.Config.Name, User: user, Snapshot: o.Snapshot}
 	m, err = k.create(ctx, source{copier.Data.Source(store.Store().Data(saved.Name)), saved.Bytes}, m, o.Verify)
 	if err != nil || !o.Snapshot {
 		return m, saved, err
@@ -68,12 +68,12 @@ func (k Keeper) save(ctx context.Context, copier snapshot.Copier, o Order) (
 
 // verify returns an error if the data of a draft differs after it was restored.
 func (k Keeper) verify(ctx context.Context, draft *backup.Draft) error {
-	differences, err := k.compare(ctx, draft.Manifest, draft.Folder)
-	if err != nil {
+	err := k.compare(ctx, *draft)
+	switch {
+	case errors.As(err, new(differs)):
+		return problem.New(problem.BackupDiffers, "the backup %s lacks data: %s", draft.Name, err)
+	case err != nil:
 		return problem.New(problem.BackupDiffers, "the backup %s could not be restored", draft.Name).Because(err)
-	}
-	if len(differences) > 0 {
-		return problem.New(problem.BackupDiffers, "the backup %s lacks data: %s", draft.Name, strings.Join(differences, "; "))
 	}
 	return nil
 }

@@ -1,19 +1,15 @@
 package keep
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/paws360/pawskind/internal/backup"
-	"github.com/paws360/pawskind/internal/backup/scratch"
-	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/snapshot"
 	snapshots "github.com/paws360/pawskind/internal/snapshot/keep"
 )
@@ -26,28 +22,20 @@ const rehearsal = ".rehearsal"
 func (k Keeper) Rehearse(ctx context.Context, copier snapshot.Copier, version string) (rows int64, err error) {
 	k.verifyVersion = version
 	m, _, err := k.save(ctx, copier, Order{Name: rehearsal, Verify: true})
-	return m.Rows(), errors.Join(err, os.RemoveAll(k.Store().Path(rehearsal)))
+	if err == nil && len(m.Closed) > 0 {
+		err = problem.New(problem.BackupDiffers, "these databases allow no connections, so they would be lost: %s",
+			strings.Join(m.Closed, ", ")).Do("Drop them, or run ALTER DATABASE NAME ALLOW_CONNECTIONS true")
+	}
+	return m.Rows(), errors.Join(err, confined.RemoveAll(k.Store().Path(rehearsal)))
 }
 
 // Leave prepares a start with another major version of PostgreSQL. It stops the cluster, saves all data as a backup and
 // a snapshot of this name, and deletes the cluster with the data of PostgreSQL and etcd. All other data stays.
-//
-// It returns the roles as SQL: the backup has only those that its objects name.
-func (k Keeper) Leave(ctx context.Context, leader, name, version string) (roles []byte, err error) {
+func (k Keeper) Leave(ctx context.Context, name, version string) error {
 	c, nodes, err := k.OwnCluster(ctx)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	var out bytes.Buffer
-	if err := k.Exec(ctx, workspace.Exec{Pod: leader, Out: &out, Command: []string{
-		"pg_dumpall", "--globals-only", "--host=" + patroni.SocketDir, "--username=" + patroni.Superuser,
-	}}); err != nil {
-		return nil, fmt.Errorf("read the roles: %w", err)
-	}
-	return out.Bytes(), k.leave(ctx, c, nodes, name, version)
-}
-
-func (k Keeper) leave(ctx context.Context, c *cluster.Cluster, nodes []cluster.Node, name, version string) error {
 	k.Progress.Show(1, "Stopping the databases")
 	if err := c.Stop(ctx, nodes); err != nil {
 		return err
@@ -74,13 +62,7 @@ func (k Keeper) leave(ctx context.Context, c *cluster.Cluster, nodes []cluster.N
 }
 
 // Arrive restores what Leave has deleted.
-func (k Keeper) Arrive(ctx context.Context, leader, name string, roles []byte) error {
-	// Roles that exist already give errors.
-	if err := k.Exec(ctx, workspace.Exec{Pod: leader, In: bytes.NewReader(roles), Command: []string{
-		"psql", "--quiet", "--output=/dev/null", "--host=" + patroni.SocketDir, "--username=" + patroni.Superuser,
-	}}); err != nil {
-		return fmt.Errorf("restore the roles: %w", err)
-	}
+func (k Keeper) Arrive(ctx context.Context, name string) error {
 	folder := k.Store().Path(name)
 	m, err := backup.Read(folder)
 	if err != nil {
@@ -96,17 +78,4 @@ func (k Keeper) Arrive(ctx context.Context, leader, name string, roles []byte) e
 		k.Notify("The snapshot %s can be deleted: %s", made, err)
 	}
 	return nil
-}
-
-// verifyImage returns the image of PostgreSQL that reads a backup for a test.
-func (k Keeper) verifyImage(ctx context.Context) (scratch.Image, error) {
-	env, err := k.Desired(ctx)
-	if err != nil {
-		return scratch.Image{}, err
-	}
-	if k.verifyVersion != "" {
-		env = env.DeepCopy()
-		env.Spec.Postgres.Version = k.verifyVersion
-	}
-	return k.image(ctx, install.PostgresImage(env))
 }

@@ -4,54 +4,49 @@ import (
 	"context"
 	"errors"
 	"io"
-	"os"
 	"path/filepath"
 
 	"github.com/paws360/pawskind/internal/backup"
 	"github.com/paws360/pawskind/internal/backup/scratch"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/images"
 )
 
-// compare restores the backup in a folder into servers of its own, and lists how they differ from what was saved.
-func (k Keeper) compare(ctx context.Context, m backup.Manifest, folder string) ([]string, error) {
+// compare restores a backup into servers of its own, and returns an error if they differ from what was saved.
+func (k Keeper) compare(ctx context.Context, b backup.Draft) (err error) {
+	m, folder := b.Manifest, b.Folder
 	if err := m.Check(folder); err != nil {
-		return nil, err
+		return err
+	}
+	if err := k.comparePostgres(ctx, b); err != nil {
+		return err
 	}
 	var restored backup.Manifest
-	var err error
-	k.Progress.Show(80, "Restoring %s for a comparison", backup.PostgresFile)
-	if restored.Postgres, err = k.restoredDatabases(ctx, m, folder); err != nil {
-		return nil, err
-	}
 	k.Progress.Show(90, "Restoring %s for a comparison", backup.EtcdFile)
 	if restored.Etcd, err = k.restoredEtcd(ctx, folder); err != nil {
-		return nil, err
+		return err
 	}
 	k.Progress.Show(95, "Restoring %s for a comparison", backup.RedisFile)
-	if restored.Redis, err = k.restoredRedis(ctx, folder); err != nil {
-		return nil, err
+	if restored.Redis, err = k.restoredRedis(ctx, b); err != nil {
+		return err
 	}
-	return m.Differences(restored), nil
+	return failOn(m.Differences(restored))
 }
 
-func (k Keeper) restoredDatabases(ctx context.Context, m backup.Manifest, folder string) ([]backup.Database, error) {
-	image, err := k.verifyImage(ctx)
+// comparePostgres takes the steps of a restore, which compare by themselves.
+func (k Keeper) comparePostgres(ctx context.Context, b backup.Draft) error {
+	server, err := k.newPostgres(ctx)
 	if err != nil {
-		return nil, err
-	}
-	server, err := scratch.NewPostgres(ctx, image)
-	if err != nil {
-		return nil, err
+		return err
 	}
 	defer server.Close()
-	for _, database := range m.Postgres {
-		if err := withFile(folder, database.File, func(dump io.Reader) error {
-			return server.Restore(ctx, database, dump)
-		}); err != nil {
-			return nil, err
-		}
+	_, roles, err := k.restorer(server.Server).prepare(ctx, b, func(share float64, file string) {
+		k.Progress.Show(80+int(10*share), "Restoring %s for a comparison", file)
+	})
+	if err != nil {
+		return err
 	}
-	return server.Databases(ctx)
+	return roles.apply(ctx)
 }
 
 func (k Keeper) restoredEtcd(ctx context.Context, folder string) (*backup.Etcd, error) {
@@ -59,11 +54,11 @@ func (k Keeper) restoredEtcd(ctx context.Context, folder string) (*backup.Etcd, 
 	if err != nil {
 		return nil, err
 	}
-	out, err := os.CreateTemp(folder, ".restored-")
+	out, err := confined.CreateTemp(folder, ".restored-")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.Remove(out.Name()) }()
+	defer func() { _ = confined.Remove(out.Name()) }()
 	err = withFile(folder, backup.EtcdFile, func(snapshot io.Reader) error {
 		return errors.Join(scratch.CheckEtcd(ctx, image, snapshot, out), out.Close())
 	})
@@ -74,9 +69,9 @@ func (k Keeper) restoredEtcd(ctx context.Context, folder string) (*backup.Etcd, 
 	return backup.CountKeys(keys), err
 }
 
-func (k Keeper) restoredRedis(ctx context.Context, folder string) (count *backup.Redis, err error) {
-	err = k.withRedis(ctx, folder, func(server *scratch.Redis) error {
-		count, err = server.Count(ctx)
+func (k Keeper) restoredRedis(ctx context.Context, b backup.Draft) (count *backup.Redis, err error) {
+	err = k.withRedis(ctx, b.Folder, func(server *scratch.Redis) error {
+		count, err = server.Count(ctx, b.Time)
 		return err
 	})
 	return count, err
@@ -99,7 +94,7 @@ func (k Keeper) withRedis(ctx context.Context, folder string, do func(*scratch.R
 }
 
 func withFile(folder, name string, do func(io.Reader) error) error {
-	file, err := os.Open(filepath.Join(folder, name))
+	file, err := confined.Open(filepath.Join(folder, name))
 	if err != nil {
 		return err
 	}

@@ -22,11 +22,15 @@ SQL
   createdb --maintenance-db=template1 postgres
 }
 
+# Prints the errors, except for those that every such file has: it drops what a new server lacks, creates what it has,
+# and has settings of other versions.
 errors() {
   sed -nE 's/^psql:[^:]*:([0-9]+): ERROR:  /\1 /p' "$work/errors" | while read -r line message; do
-    case $(sed -n "${line}{p;q}" "$work/import.sql" | tr '[:lower:]' '[:upper:]') in
-      'DROP '* | *' DROP CONSTRAINT '* | *' DROP DEFAULT;' | *' DETACH PARTITION '* | *'.LO_UNLINK('*) ;;
-      'CREATE ROLE '* | 'CREATE DATABASE '* | 'CREATE SCHEMA PUBLIC;' | 'CREATE '*'LANGUAGE PLPGSQL;' | 'SET '*) ;;
+    case "$(sed -n "${line}{p;q}" "$work/import.sql" | tr '[:lower:]' '[:upper:]') => $message" in
+      'DROP '* | *' DROP CONSTRAINT '* | *' DROP DEFAULT; => '* | *' DETACH PARTITION '* | *'.LO_UNLINK('*) ;;
+      'CREATE ROLE '*' already exists' | 'CREATE DATABASE '*' already exists' | 'CREATE SCHEMA PUBLIC;'*) ;;
+      'CREATE '*'LANGUAGE PLPGSQL;'* | 'SET '*' => unrecognized configuration parameter '*) ;;
+      'SET DEFAULT_WITH_OIDS '*) ;;
       *) echo "line $line: $message" ;;
     esac
   done
@@ -47,6 +51,13 @@ cat >"$work/import.sql"
 if [ "$(head -c 5 "$work/import.sql" | tr -d '\0')" = PGDMP ]; then
   mv "$work/import.sql" "$work/import.dump"
   pg_restore --file="$work/import.sql" "$work/import.dump"
+elif [ "$(head -c 262 "$work/import.sql" | tail -c 5 | tr -d '\0')" = ustar ]; then # unpacked, it is a directory
+  mkdir "$work/import.dump"
+  tar --extract --file="$work/import.sql" --directory="$work/import.dump" --no-same-owner
+  pg_restore --file="$work/import.sql" "$work/import.dump"
+elif head -5 "$work/import.sql" | grep -qaxF -- '-- PostgreSQL database cluster dump'; then
+  # A grantor of a role needs rights from PostgreSQL 16 on, which one of an older server need not have.
+  sed -i -E '1,/^\\connect /s/^(GRANT .*) GRANTED BY .*;$/\1;/' "$work/import.sql"
 fi
 if ! complete; then
   echo 'the file is incomplete: its end is missing' >&2

@@ -61,8 +61,8 @@ func (r *Redis) Client() *redis.Client {
 }
 
 // Count counts and compares the keys of all databases.
-func (r *Redis) Count(ctx context.Context) (*backup.Redis, error) {
+func (r *Redis) Count(ctx context.Context, began time.Time) (*backup.Redis, error) {
 	client := r.Client()
 	defer func() { _ = client.Close() }()
-	return backup.CountRedis(ctx, client)
+	return backup.CountRedis(ctx, client, began)
 }

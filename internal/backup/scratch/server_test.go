@@ -2,11 +2,11 @@ package scratch
 
 import (
 	"bytes"
-	"crypto/rand"
 	"os"
 	"os/exec"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -16,29 +16,34 @@ import (
 	"github.com/paws360/pawskind/internal/local/images"
 )
 
-// start starts a container with the servers' programs.
-func start(t *testing.T, image string) container {
+func imageOf(t *testing.T, name string) Image {
 	t.Helper()
 	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil {
 		t.Skip("there is no container engine")
 	}
-	ref := datadir.NewestImage(t.Context(), e, image)
+	ref := datadir.NewestImage(t.Context(), e, name)
 	if ref == "" {
 		t.Skip("run make images first")
 	}
-	c := container{e, "scratch-test-" + strings.ToLower(rand.Text()[:10])}
-	require.NoError(t, e.Run(t.Context(), "run", "--detach", "--rm", "--name="+c.name, "--pull=never", "--network=none",
-		"--user=0", "--entrypoint=sleep", ref, "600"))
+	return Image{Engine: e, Ref: ref, Project: t.Name()}
+}
+
+// start starts a container with the servers' programs.
+func start(t *testing.T, image string) container {
+	t.Helper()
+	c, err := imageOf(t, image).open(t.Context(), "")
+	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	return c
 }
 
 func newPostgres(t *testing.T) *Postgres {
 	t.Helper()
-	c := start(t, images.Postgres(images.DefaultPostgres, false))
-	require.NoError(t, c.script(t.Context(), pipe{}, postgresScript, "new", workDir))
-	return &Postgres{c}
+	p, err := NewPostgres(t.Context(), imageOf(t, images.Postgres(images.DefaultPostgres, false)), "C.UTF-8")
+	require.NoError(t, err)
+	t.Cleanup(p.Close)
+	return p
 }
 
 // keep copies the data of a server, and returns a function that starts the server with that data again. It takes a
@@ -59,66 +64,8 @@ func (p *Postgres) keep(t *testing.T) (again func()) {
 
 func (p *Postgres) sql(t *testing.T, database string, statements ...string) {
 	t.Helper()
-	text := pipe{in: strings.NewReader(strings.Join(statements, ";\n"))}
-	require.NoError(t, p.run(t.Context(), text, client("psql", database, "--quiet", "--set=ON_ERROR_STOP=1")...))
-}
-
-func find(t *testing.T, p *Postgres, name string) backup.Database {
-	t.Helper()
-	list, err := p.Databases(t.Context())
+	_, err := p.SQL(t.Context(), database, statements...)
 	require.NoError(t, err)
-	for _, d := range list {
-		if d.Name == name {
-			return d
-		}
-	}
-	require.Fail(t, "there is no database "+name, "%v", list)
-	return backup.Database{}
-}
-
-func TestDatabases_TheRestoredOneHasTheSameDigests(t *testing.T) {
-	p := newPostgres(t)
-	p.sql(t, "postgres", "CREATE DATABASE pawskind_shop", "CREATE DATABASE pawskind_run_1",
-		"ALTER DATABASE pawskind_shop SET timezone = 'Asia/Tokyo'", "ALTER DATABASE pawskind_shop SET datestyle = 'SQL, DMY'",
-		"ALTER DATABASE pawskind_shop SET statement_timeout = '1s'", "CREATE ROLE readers", "CREATE ROLE anna LOGIN",
-		"GRANT readers TO anna", "GRANT pg_monitor TO anna", "CREATE ROLE other", "GRANT pg_monitor TO other")
-	p.sql(t, "pawskind_shop",
-		"CREATE TABLE a (t text, at timestamptz, slow text GENERATED ALWAYS AS ('x') STORED)",
-		"INSERT INTO a VALUES ('same', '2026-12-21 10:00Z'), ('same', '2026-12-22 10:00Z')",
-		"CREATE UNLOGGED TABLE sessions (id int)", "GRANT SELECT ON a TO readers")
-	d := find(t, p, "pawskind_shop")
-	require.Positive(t, d.Bytes)
-	require.Equal(t, []backup.Role{{Name: "anna", Login: true, MemberOf: []string{"pg_monitor", "readers"}},
-		{Name: "readers"}}, d.Roles)
-	require.True(t, d.Tables[1].Unlogged)
-
-	var dump bytes.Buffer
-	require.NoError(t, p.Dump(t.Context(), d.Name, &dump))
-	restored := newPostgres(t)
-	require.NoError(t, restored.Restore(t.Context(), d, &dump))
-	require.Equal(t, d.Tables, find(t, restored, d.Name).Tables)
-
-	restored.sql(t, d.Name, "UPDATE a SET at = now()")
-	changed := find(t, restored, d.Name).Tables[0]
-	require.Equal(t, int64(2), changed.Rows)
-	require.NotEqual(t, d.Tables[0].Digest, changed.Digest, "the column t is not the whole row")
-	list, err := p.Databases(t.Context())
-	require.NoError(t, err)
-	require.Len(t, list, 2, "a working copy is no database of its own: %v", list)
-}
-
-func TestIsEmpty_CountsMoreThanTables(t *testing.T) {
-	p := newPostgres(t)
-	for name, statement := range map[string]string{
-		"view": "CREATE VIEW v AS SELECT 1", "function": "CREATE FUNCTION f() RETURNS int LANGUAGE sql AS 'SELECT 1'",
-		"nothing": "SELECT 1", "extension": "CREATE EXTENSION pg_trgm",
-	} {
-		p.sql(t, "postgres", "CREATE DATABASE "+name)
-		p.sql(t, name, statement)
-		empty, err := p.IsEmpty(t.Context(), name)
-		require.NoError(t, err)
-		require.Equal(t, name == "nothing" || name == "extension", empty, name)
-	}
 }
 
 func TestImport(t *testing.T) {
@@ -152,6 +99,9 @@ func TestImport(t *testing.T) {
 		"cut off after a table": {withoutEnd, "", "its end is missing"},
 		"another encoding":      {"CREATE TABLE a (t text);\nINSERT INTO a VALUES ('caf\xe9');\n", "", "is not in UTF-8"},
 		"no such database":      {"CREATE TABLE a (n int);\n\\connect missing\nCREATE TABLE b (n int);\n", "", "missing"},
+		"a missing locale":      {"CREATE DATABASE a TEMPLATE template0 LOCALE 'de_DE';\n\\connect a\n", "", "de_DE"},
+		"a grantor of PostgreSQL 15": {strings.Replace(all, "CREATE ROLE somebody;",
+			"CREATE ROLE somebody;\nCREATE ROLE u;\nGRANT pg_monitor TO u GRANTED BY somebody;", 1), "shop", ""},
 		"the server ends": {"SELECT pg_terminate_backend(pg_backend_pid());\nCREATE TABLE b (n int);\n", "",
 			"connection to server was lost"},
 	} {
@@ -163,7 +113,8 @@ func TestImport(t *testing.T) {
 				return
 			}
 			require.NoError(t, err)
-			d := find(t, p, test.database)
+			d, err := p.Contents(t.Context(), test.database)
+			require.NoError(t, err)
 			require.Len(t, d.Tables, 1)
 			require.Equal(t, int64(1000), d.Tables[0].Rows)
 		})
@@ -181,34 +132,47 @@ func TestRedis_TheRestoredOneHasTheSameDigest(t *testing.T) {
 		require.NoError(t, r.script(t.Context(), pipe{in: strings.NewReader(dump)}, redisScript, "file", workDir))
 		return r
 	}
-	r := run("")
+	r, began := run(""), time.Now()
 	const fill = `for n in 1 2 3; do redis-cli -n $n mset a $n b $n; redis-cli -n $n hset h x 1 y 2; done
-		redis-cli set short 1 ex 1000; redis-cli eval 'for i = 1, 3000 do redis.call("set", "k" .. i, i) end' 0`
+		redis-cli function load $'#!lua name=l\nredis.register_function("f", function() return 1 end)'
+		redis-cli set long 1 ex 100000; redis-cli set short 1 ex 1000
+		redis-cli eval 'for i = 1, 3000 do redis.call("set", "k" .. i, i) end' 0`
 	require.NoError(t, r.script(t.Context(), pipe{}, fill))
-	saved, err := r.Count(t.Context())
+	saved, err := r.Count(t.Context(), began)
 	require.NoError(t, err)
-	require.Equal(t, int64(3010), saved.Keys)
+	require.Equal(t, int64(3011), saved.Keys)
 	var dump bytes.Buffer
 	require.NoError(t, r.Dump(t.Context(), &dump))
 	restored := run(dump.String())
-	counted, err := restored.Count(t.Context())
+	counted, err := restored.Count(t.Context(), began)
 	require.NoError(t, err)
 	require.Equal(t, saved, counted)
 
 	// What is not in the backup disappears, also what an app writes meanwhile.
 	there, here := r.Client(), restored.Client()
 	defer func() { _, _ = there.Close(), here.Close() }()
-	require.NoError(t, restored.script(t.Context(), pipe{},
-		"redis-cli set later 1; redis-cli -n 7 set other 1; redis-cli set k1 changed; redis-cli del k2"))
-	counted, err = restored.Count(t.Context())
+	data, err := backup.ReadRedis(t.Context(), there)
 	require.NoError(t, err)
-	require.NotEqual(t, saved.Digest, counted.Digest)
-	keys, err := backup.ReadRedis(t.Context(), there)
+	for _, change := range []string{
+		"redis-cli set later 1; redis-cli -n 7 set other 1; redis-cli set k1 changed; redis-cli del k2",
+		"redis-cli function delete l", "redis-cli expire long 200000",
+	} {
+		require.NoError(t, restored.script(t.Context(), pipe{}, change))
+		counted, err = restored.Count(t.Context(), began)
+		require.NoError(t, err)
+		require.NotEqual(t, saved.Digest, counted.Digest, change)
+		require.NoError(t, backup.WriteRedis(t.Context(), here, data))
+		counted, err = restored.Count(t.Context(), began)
+		require.NoError(t, err)
+		require.Equal(t, saved, counted, change)
+	}
+
+	require.NoError(t, r.script(t.Context(), pipe{},
+		`redis-cli eval 'for i = 1, 200 do redis.call("set", "big" .. i, string.rep("x", 50000), "ex", 100000) end' 0`))
+	data, err = backup.ReadRedis(t.Context(), there)
 	require.NoError(t, err)
-	require.NoError(t, backup.WriteRedis(t.Context(), here, keys))
-	counted, err = restored.Count(t.Context())
-	require.NoError(t, err)
-	require.Equal(t, saved, counted)
+	require.NoError(t, here.Do(t.Context(), "config", "set", "maxmemory", "6mb", "maxmemory-policy", "volatile-lru").Err())
+	require.ErrorContains(t, backup.WriteRedis(t.Context(), here, data), "keys were evicted")
 }
 
 func TestTransactions_WorkWithEtcdctl(t *testing.T) {

@@ -27,6 +27,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/tree"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -106,7 +107,7 @@ func (s *Store) Begin(file string) (*Run, error) {
 	number, err := s.nextNumber()
 	r := s.run(Workflow(file), number)
 	if err == nil {
-		err = cmp.Or(os.MkdirAll(r.Artifacts(), 0o755), os.MkdirAll(filepath.Join(r.Folder, LogsFolder), 0o755))
+		err = cmp.Or(confined.MkdirAll(r.Artifacts(), 0o755), confined.MkdirAll(filepath.Join(r.Folder, LogsFolder), 0o755))
 	}
 	if err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot create the folder of a run in %s", s.Root).Because(err)
@@ -116,7 +117,7 @@ func (s *Store) Begin(file string) (*Run, error) {
 
 // nextNumber reserves a number that is higher than all so far, even if the counter file was lost.
 func (s *Store) nextNumber() (int, error) {
-	if err := os.MkdirAll(s.Root, 0o755); err != nil {
+	if err := confined.MkdirAll(s.Root, 0o755); err != nil {
 		return 0, err
 	}
 	counter, err := tree.Lock(filepath.Join(s.Root, lastRun), syscall.LOCK_EX)
@@ -132,7 +133,7 @@ func (s *Store) nextNumber() (int, error) {
 	for _, r := range s.runs() {
 		newest = max(newest, r.number)
 	}
-	return newest + 1, os.WriteFile(counter.Name(), fmt.Appendln(nil, newest+1), 0o644)
+	return newest + 1, confined.WriteFile(counter.Name(), fmt.Appendln(nil, newest+1), 0o644)
 }
 
 func (s *Store) run(workflow string, number int) Run {
@@ -207,7 +208,7 @@ func read(r Run) (Entry, error) {
 	}
 	e := Entry{Run: r, Bytes: tree.Size(r.Folder), Modified: info.ModTime()}
 	var result ci.Result
-	content, _ := os.ReadFile(filepath.Join(r.Folder, ResultFile)) // an active run has none
+	content, _ := confined.ReadFile(filepath.Join(r.Folder, ResultFile)) // an active run has none
 	if json.Unmarshal(content, &result) == nil {
 		e.Result, e.Modified = &result, result.Ended
 	}

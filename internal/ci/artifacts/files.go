@@ -1,13 +1,13 @@
 package artifacts
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/ci/tree"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -87,10 +87,10 @@ func (s *Store) mayStillRun(e Entry) bool {
 
 func remove(entries []Entry) error {
 	for _, e := range entries {
-		if err := os.RemoveAll(e.Folder); err != nil {
+		if err := confined.RemoveAll(e.Folder); err != nil {
 			return problem.New(problem.FileFailed, "cannot remove %s", e.Folder).Because(err)
 		}
-		_ = os.Remove(filepath.Dir(e.Folder)) // fails unless the folder is empty
+		_ = confined.Remove(filepath.Dir(e.Folder)) // fails unless the folder is empty
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/tree"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -32,7 +33,7 @@ func (p *Pipeline) lockGroup(ctx context.Context, plan *ci.Plan, wait func(text 
 	fail := func(err error) (func(), error) {
 		return nil, problem.New(problem.FileFailed, "cannot lock the concurrency group %s", plan.Concurrency).Because(err)
 	}
-	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+	if err := confined.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return fail(err)
 	}
 	file, err := tree.Lock(name, syscall.LOCK_EX|syscall.LOCK_NB)
@@ -58,7 +59,7 @@ func (p *Pipeline) lockGroup(ctx context.Context, plan *ci.Plan, wait func(text 
 // cancelHolder interrupts the active run if the plan wants that. It returns a message that says
 // what this run is waiting for.
 func (p *Pipeline) cancelHolder(name string, plan *ci.Plan) string {
-	content, _ := os.ReadFile(name)
+	content, _ := confined.ReadFile(name)
 	pid, err := strconv.Atoi(strings.TrimSpace(string(content)))
 	if plan.CancelInProgress && err == nil && pid > 1 && pid != os.Getpid() && syscall.Kill(pid, syscall.SIGINT) == nil {
 		return fmt.Sprintf("Another run of the group %s is cancelled (process %d)", plan.Concurrency, pid)

@@ -14,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/ci/artifacts"
 	"github.com/paws360/pawskind/internal/ci/schedule"
 	"github.com/paws360/pawskind/internal/ci/workflow"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -71,7 +72,7 @@ func (p *Pipeline) Workflow(name string) (string, error) {
 // nameOf returns the name in a workflow file. It does not parse the file, so that a broken one does
 // not prevent others from being found.
 func (p *Pipeline) nameOf(file string) string {
-	content, _ := os.ReadFile(filepath.Join(p.Repo, file))
+	content, _ := confined.ReadFile(filepath.Join(p.Repo, file))
 	for line := range strings.Lines(string(content)) {
 		if name, found := strings.CutPrefix(line, "name:"); found {
 			return strings.Trim(strings.TrimSpace(name), `"'`)

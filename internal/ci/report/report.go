@@ -10,12 +10,12 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/ci"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/page"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -61,7 +61,7 @@ func Save(file string, r ci.Result, plan *ci.Plan) error {
 	var content bytes.Buffer
 	err := write(&content, r, plan, func(j ci.JobResult) []string { return excerpt(r.Folder, j) })
 	if err == nil {
-		err = os.WriteFile(file, content.Bytes(), 0o644)
+		err = confined.WriteFile(file, content.Bytes(), 0o644)
 	}
 	if err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
@@ -74,7 +74,7 @@ const excerptLines = 60
 
 // excerpt returns the lines that matter of a job's log, or nil if it has none.
 func excerpt(folder string, j ci.JobResult) []string {
-	file, err := os.Open(filepath.Join(folder, j.Log))
+	file, err := confined.Open(filepath.Join(folder, j.Log))
 	if err != nil {
 		return nil
 	}

@@ -151,6 +151,9 @@ func readAction(d tree.Disk, folder string) (*manifest, error) {
 		if err == nil {
 			err = yaml.Unmarshal(content, &document)
 		}
+		if err == nil {
+			_, err = workflow.ParseYAML(content) // for its limits
+		}
 		if err != nil || len(document.Content) == 0 {
 			return nil, errors.Join(errors.New(name+" is no action"), err)
 		}

@@ -1,24 +1,17 @@
-// Package schema checks workflows and actions with the schemas that GitHub publishes in the npm package
-// @actions/workflow-parser: the files *.min.json, unchanged, and their licence. `make audit PART=workflows` says
-// whether there are newer ones.
+// Package schema checks workflows and actions with GitHub's schemas, as the module of act has them. newer.go adds what
+// GitHub has accepted since. `make audit PART=workflows` says whether its present schema has more.
 package schema
 
 import (
-	"embed"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"gopkg.in/yaml.v3"
 
 	"github.com/paws360/pawskind/internal/ci/expression"
 )
-
-//go:embed workflow-v1.0.min.json action-v1.0.min.json
-var files embed.FS
 
 // Problem is something in a file that GitHub refuses.
 type Problem struct {
@@ -65,67 +58,6 @@ func (c *checker) events(root *yaml.Node) {
 		return
 	}
 	c.fail(root, "the required key on is missing")
-}
-
-// definition describes a value. A definition with OneOf allows all that the definitions with these names allow.
-type definition struct {
-	Context       []string `json:"context"`
-	OneOf         []string `json:"one-of"`
-	AllowedValues []string `json:"allowed-values"`
-	Mapping       *struct {
-		Properties     map[string]property `json:"properties"`
-		LooseKeyType   string              `json:"loose-key-type"`
-		LooseValueType string              `json:"loose-value-type"`
-	} `json:"mapping"`
-	Sequence *struct {
-		ItemType string `json:"item-type"`
-	} `json:"sequence"`
-	String *struct {
-		Constant string `json:"constant"`
-		NonEmpty bool   `json:"require-non-empty"`
-	} `json:"string"`
-	Boolean, Number, Null *struct{}
-}
-
-// property is the name of a definition, or an object with it.
-type property struct {
-	Type     string `json:"type"`
-	Required bool   `json:"required"`
-}
-
-// UnmarshalJSON accepts both forms.
-func (p *property) UnmarshalJSON(content []byte) error {
-	if json.Unmarshal(content, &p.Type) == nil {
-		return nil
-	}
-	type plain property
-	return json.Unmarshal(content, (*plain)(p))
-}
-
-// builtIn are the definitions that the schemas use and do not contain.
-const builtIn = `{"any": {"one-of": ["null", "boolean", "number", "string", "sequence", "mapping"]},
-	"null": {"null": {}}, "boolean": {"boolean": {}}, "number": {"number": {}}, "string": {"string": {}},
-	"sequence": {"sequence": {"item-type": "any"}},
-	"mapping": {"mapping": {"loose-key-type": "string", "loose-value-type": "any"}}}`
-
-var (
-	workflows = sync.OnceValue(func() map[string]definition { return load("workflow-v1.0.min.json") })
-	actions   = sync.OnceValue(func() map[string]definition { return load("action-v1.0.min.json") })
-)
-
-func load(file string) map[string]definition {
-	all := struct{ Definitions map[string]definition }{}
-	content, err := files.ReadFile(file)
-	if err == nil {
-		err = json.Unmarshal(content, &all)
-	}
-	if err == nil {
-		err = json.Unmarshal([]byte(builtIn), &all.Definitions)
-	}
-	if err != nil {
-		panic(fmt.Sprintf("the schema %s is invalid: %v", file, err)) // it is part of the program
-	}
-	return all.Definitions
 }
 
 type checker struct {

@@ -1,11 +1,15 @@
 package schema
 
 import (
+	"cmp"
+	"encoding/json"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 )
@@ -27,7 +31,7 @@ var considered = map[string]string{
 
 // A newer schema can have keys that the code ignores. They would have no effect here.
 func TestSchema_HasOnlyKeysThatAreConsidered(t *testing.T) {
-	definitions := load("workflow-v1.0.min.json")
+	definitions := workflows()
 	for name, keys := range considered {
 		require.Equal(t, strings.Fields(keys), slices.Sorted(maps.Keys(definitions[name].Mapping.Properties)),
 			"%s: decide what pawskind ci does with the new key, then add it to the list", name)
@@ -81,5 +85,29 @@ func TestWorkflow(t *testing.T) {
 			require.NoError(t, yaml.Unmarshal([]byte(c.yaml), &document))
 			require.Equal(t, c.want, Workflow(document.Content[0]))
 		})
+	}
+}
+
+// make audit names GitHub's present schema, of the npm package @actions/workflow-parser.
+func TestSchema_HasTheKeysOfGitHubs(t *testing.T) {
+	file := os.Getenv("PAWSKIND_WORKFLOW_SCHEMA")
+	if file == "" {
+		t.Skip("make audit PART=workflows runs it")
+	}
+	content, err := os.ReadFile(file)
+	require.NoError(t, err)
+	var theirs struct {
+		Definitions map[string]struct {
+			Mapping struct{ Properties map[string]any }
+		}
+	}
+	require.NoError(t, json.Unmarshal(content, &theirs))
+	for name, d := range theirs.Definitions {
+		if name == "image-version-mapping" { // filters of events are not checked
+			continue
+		}
+		own := cmp.Or(workflows()[name].Mapping, &mapping{})
+		assert.ElementsMatch(t, slices.Collect(maps.Keys(d.Mapping.Properties)), slices.Collect(maps.Keys(own.Properties)),
+			name)
 	}
 }

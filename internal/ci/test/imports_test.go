@@ -13,10 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// This folder can be taken out of the project as it is, together with three small packages, which use
+// This folder can be taken out of the project as it is, together with a few small packages, which use
 // no others.
 func TestImports_AllowTakingTheFolderOut(t *testing.T) {
-	taken := []string{"internal/local/engine", "internal/page", "internal/problem"}
+	taken := []string{
+		"internal/confined", "internal/git", "internal/local/engine", "internal/page", "internal/problem",
+		"internal/yamltree",
+	}
 	require.Equal(t, taken, imports(t, "internal/ci", true))
 	for _, folder := range taken {
 		require.Empty(t, imports(t, folder, false), folder)

@@ -4,21 +4,20 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
-	"os/exec"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/git"
 )
 
 // Git runs git in a folder and returns its output without the last line end. It takes no optional
 // locks and asks for no password.
 func Git(ctx context.Context, folder string, args ...string) (string, error) {
-	return git(ctx, folder, nil, args...)
+	return runGit(ctx, folder, nil, args...)
 }
 
-func git(ctx context.Context, folder string, in io.Reader, args ...string) (string, error) {
-	command := exec.CommandContext(ctx, "git", args...)
-	command.Dir, command.Stdin = folder, in
-	command.Env = append(os.Environ(), "GIT_OPTIONAL_LOCKS=0", "GIT_TERMINAL_PROMPT=0", "LC_ALL=C")
+func runGit(ctx context.Context, folder string, in io.Reader, args ...string) (string, error) {
+	command := git.Command(ctx, folder, args...)
+	command.Stdin = in
 	var stderr strings.Builder
 	command.Stderr = &stderr
 	out, err := command.Output()

@@ -134,7 +134,7 @@ func MakeShallow(ctx context.Context, folder, commit string, tags bool) error {
 		return err
 	}
 	if refs != "" {
-		if _, err := git(ctx, folder, strings.NewReader(refs+"\n"), "update-ref", "--no-deref", "--stdin"); err != nil {
+		if _, err := runGit(ctx, folder, strings.NewReader(refs+"\n"), "update-ref", "--no-deref", "--stdin"); err != nil {
 			return err
 		}
 	}
@@ -152,6 +152,6 @@ func markSkipped(ctx context.Context, folder string, names map[string]bool) erro
 	}
 	list := slices.DeleteFunc(strings.Split(tracked, "\x00"), func(name string) bool { return !names[name] })
 	in := strings.NewReader(strings.Join(list, "\x00"))
-	_, err = git(ctx, folder, in, "update-index", "-z", "--skip-worktree", "--stdin")
+	_, err = runGit(ctx, folder, in, "update-index", "-z", "--skip-worktree", "--stdin")
 	return err
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/expression"
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // maxCallDepth is how deep workflows can call each other on GitHub: ten levels with the first one.
@@ -205,11 +205,11 @@ func (b *builder) localActions(owner *yaml.Node, seen map[string]bool) (texts []
 			continue
 		}
 		seen[uses] = true
-		content, err := os.ReadFile(filepath.Join(b.repo, uses[2:], "action.yml"))
+		content, err := confined.ReadFile(filepath.Join(b.repo, uses[2:], "action.yml"))
 		if err != nil { // without both files, an earlier step may create one during the run
-			content, _ = os.ReadFile(filepath.Join(b.repo, uses[2:], "action.yaml"))
+			content, _ = confined.ReadFile(filepath.Join(b.repo, uses[2:], "action.yaml"))
 		}
-		if action, err := parseYAML(content); err == nil && action != nil {
+		if action, err := ParseYAML(content); err == nil && action != nil {
 			texts = slices.Concat(texts, []string{text(action)}, b.localActions(child(action, "runs"), seen))
 		} else if len(content) > 0 {
 			texts = append(texts, string(content))

@@ -3,11 +3,11 @@ package workflow
 import (
 	"cmp"
 	"encoding/json"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/ci/expression"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -16,7 +16,7 @@ func Payload(file string) (payload map[string]any, err error) {
 	if file == "" {
 		return nil, nil
 	}
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	if err == nil {
 		err = json.Unmarshal(content, &payload)
 	}

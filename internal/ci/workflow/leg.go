@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci"
 	"github.com/paws360/pawskind/internal/ci/expression"
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // builder creates the legs of a job.
@@ -215,7 +215,7 @@ func (b *builder) tools(steps []Step) map[string]string {
 		}
 		version := value(&step.With, tool+"-version")
 		if file := value(&step.With, tool+"-version-file"); version == "" && file != "" {
-			content, err := os.ReadFile(filepath.Join(b.repo, b.show(file)))
+			content, err := confined.ReadFile(filepath.Join(b.repo, b.show(file)))
 			if err == nil {
 				version = VersionIn(tool, file, string(content))
 			}

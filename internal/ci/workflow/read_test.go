@@ -190,7 +190,7 @@ func TestRead_ReportsErrorsWithTheirLine(t *testing.T) {
 		},
 		"an anchor that contains itself": {
 			"on: push\njobs:\n  a:\n    strategy: {matrix: {v: &v [*v]}}\n" + rest,
-			"ci.yml:4: line 4: the anchor v contains itself",
+			"ci.yml:4: line 4: an anchor contains itself",
 		},
 		"no mapping": {
 			"just text",

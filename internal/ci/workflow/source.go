@@ -3,7 +3,6 @@ package workflow
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/paws360/pawskind/internal/ci/schema"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -30,12 +30,12 @@ type Source struct {
 
 // load reads a workflow file of the repository.
 func load(repo, file string) (*Source, error) {
-	content, err := os.ReadFile(filepath.Join(repo, filepath.FromSlash(file)))
+	content, err := confined.ReadFile(filepath.Join(repo, filepath.FromSlash(file)))
 	if err != nil {
 		return nil, problem.New(problem.WorkflowInvalid, "cannot read %s", file).Because(err)
 	}
 	s := &Source{File: file, unknown: map[string]string{}}
-	if s.root, err = parseYAML(content); err != nil {
+	if s.root, err = ParseYAML(content); err != nil {
 		line := 1
 		if found := lineInError.FindStringSubmatch(err.Error()); found != nil {
 			line, _ = strconv.Atoi(found[1])

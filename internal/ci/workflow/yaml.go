@@ -2,36 +2,40 @@ package workflow
 
 import (
 	"cmp"
-	"fmt"
 	"iter"
 	"slices"
 	"strings"
 
 	"gopkg.in/yaml.v3"
+
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
-// parseYAML returns the root of a document without comments and aliases, or nil if it is empty.
-func parseYAML(content []byte) (*yaml.Node, error) {
+// ParseYAML returns the root of a document without comments and aliases, or nil if it is empty.
+func ParseYAML(content []byte) (*yaml.Node, error) {
 	var document yaml.Node
+	if err := yamltree.CheckSize(content); err != nil {
+		return nil, err
+	}
 	if err := yaml.Unmarshal(content, &document); err != nil || len(document.Content) == 0 {
 		return nil, err
 	}
-	return document.Content[0], resolve(&document)
+	if err := yamltree.CheckTree(&document, func(n *yaml.Node) ([]*yaml.Node, *yaml.Node, int) {
+		return n.Content, n.Alias, n.Line
+	}); err != nil {
+		return nil, err
+	}
+	resolve(&document)
+	return document.Content[0], nil
 }
 
 // resolve replaces the aliases below a node by their values, and removes anchors and comments.
-func resolve(node *yaml.Node) error {
+func resolve(node *yaml.Node) {
 	for i, one := range node.Content {
-		if one.Alias != nil && one.Alias.Anchor != "" { // the anchor is removed at the end of its value
-			return fmt.Errorf("line %d: the anchor %s contains itself", one.Line, one.Value)
-		}
 		node.Content[i] = cmp.Or(one.Alias, one)
-		if err := resolve(one); err != nil {
-			return err
-		}
+		resolve(one)
 	}
 	node.Anchor, node.HeadComment, node.LineComment, node.FootComment = "", "", "", ""
-	return nil
 }
 
 // child returns the value at a path of keys in nested mappings, or nil.

@@ -3,8 +3,8 @@ import { build } from 'esbuild'
 import { createHash } from 'node:crypto'
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 
-// Preact's licence asks for this line.
-const license = '/*! Preact, MIT License, Copyright (c) 2015-present Jason Miller */'
+// Preact's licence asks for its text in each copy.
+const license = `/*! This file contains Preact.\n\n${readFileSync('node_modules/preact/LICENSE', 'utf8')}*/`
 
 const common = { bundle: true, jsx: 'automatic', jsxImportSource: 'preact', target: 'es2022', logLevel: 'warning' }
 

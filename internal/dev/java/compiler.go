@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/dev/jvm"
 )
 
@@ -40,7 +41,7 @@ type Compiler struct {
 // StartCompiler starts the compiler of a module.
 func (m Module) StartCompiler(ctx context.Context, cache string) (*Compiler, error) {
 	program := filepath.Join(cache, "Compiler.java")
-	if err := os.WriteFile(program, compilerSource, 0o600); err != nil {
+	if err := confined.WriteFile(program, compilerSource, 0o600); err != nil {
 		return nil, err
 	}
 	command := exec.CommandContext(ctx, filepath.Join(m.home, "bin/java"), "-XX:TieredStopAtLevel=1", program,
@@ -142,8 +143,8 @@ func (c *Compiler) restart() (err error) {
 func (m Module) Restart() error {
 	now := []byte(time.Now().String())
 	return errors.Join(
-		os.WriteFile(filepath.Join(m.Classes(), saved), now, 0o644),
-		os.WriteFile(filepath.Join(m.Classes(), trigger), now, 0o644),
+		confined.WriteFile(filepath.Join(m.Classes(), saved), now, 0o644),
+		confined.WriteFile(filepath.Join(m.Classes(), trigger), now, 0o644),
 	)
 }
 

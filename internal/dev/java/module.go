@@ -18,6 +18,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/dev/jvm"
 )
 
@@ -55,17 +56,17 @@ func Prepare(ctx context.Context, folder, cache string) (Module, error) {
 	if m.Main, err = mainClass(m.Sources()); err != nil {
 		return m, err
 	}
-	pom, err := os.ReadFile(filepath.Join(folder, "pom.xml"))
+	pom, err := confined.ReadData(filepath.Join(folder, "pom.xml"))
 	if err != nil {
 		return m, err
 	}
 	sum := sha256.Sum256(append([]byte(folder), pom...))
 	known := filepath.Join(cache, hex.EncodeToString(sum[:8])+".classpath")
-	if content, err := os.ReadFile(known); err == nil && exists(m.Classes()) {
+	if content, err := confined.ReadData(known); err == nil && exists(m.Classes()) {
 		m.Classpath = string(content)
 		return m, nil
 	}
-	if err := os.MkdirAll(cache, 0o700); err != nil {
+	if err := confined.MkdirAll(cache, 0o700); err != nil {
 		return m, err
 	}
 	if m.Classpath, err = m.libraries(ctx, pom, known+".new"); err != nil {
@@ -76,13 +77,13 @@ func Prepare(ctx context.Context, folder, cache string) (Module, error) {
 		return m, err
 	}
 	m.Classpath += string(os.PathListSeparator) + tools
-	return m, os.WriteFile(known, []byte(m.Classpath), 0o600)
+	return m, confined.WriteFile(known, []byte(m.Classpath), 0o600)
 }
 
 // libraries compiles the module and returns its class path. Those that a server or a compiler provides belong to it,
 // but Maven lists them only with another scope.
 func (m Module) libraries(ctx context.Context, pom []byte, file string) (string, error) {
-	defer func() { _ = os.Remove(file) }()
+	defer func() { _ = confined.Remove(file) }()
 	scopes := []string{"runtime"}
 	if bytes.Contains(pom, []byte("<scope>provided</scope>")) {
 		scopes = append(scopes, "compile")
@@ -93,7 +94,7 @@ func (m Module) libraries(ctx context.Context, pom []byte, file string) (string,
 		if err != nil {
 			return "", err
 		}
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadData(file)
 		if err != nil {
 			return "", err
 		}
@@ -161,7 +162,7 @@ func mainClass(sources string) (string, error) {
 		if err != nil || entry.IsDir() || filepath.Ext(path) != ".java" || found != "" {
 			return err
 		}
-		content, err := os.ReadFile(path)
+		content, err := confined.ReadData(path)
 		if err == nil && application.Match(content) {
 			found = strings.TrimSuffix(entry.Name(), ".java")
 			if match := packageName.FindSubmatch(content); match != nil {

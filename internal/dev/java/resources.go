@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // filtered matches texts that Maven replaces in the resources of Spring Boot projects, such as @project.version@.
@@ -28,7 +30,7 @@ func (m Module) copyResources(ctx context.Context, known []string) ([]string, er
 		}
 		name := strings.TrimPrefix(path, m.Resources())
 		names = append(names, name)
-		content, err := os.ReadFile(path)
+		content, err := confined.ReadData(path)
 		if err != nil {
 			return err
 		}
@@ -44,7 +46,7 @@ func (m Module) copyResources(ctx context.Context, known []string) ([]string, er
 	}
 	for _, name := range known {
 		if !exists(filepath.Join(m.Resources(), name)) {
-			if err := os.Remove(filepath.Join(m.Classes(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			if err := confined.Remove(filepath.Join(m.Classes(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return names, fmt.Errorf("remove a deleted resource: %w", err)
 			}
 		}
@@ -76,11 +78,11 @@ func newer(path, than string) bool {
 }
 
 func writeChanged(path string, content []byte) error {
-	if old, err := os.ReadFile(path); err == nil && string(old) == string(content) {
+	if old, err := confined.ReadData(path); err == nil && string(old) == string(content) {
 		return nil
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+	if err := confined.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
-	return os.WriteFile(path, content, 0o644)
+	return confined.WriteFile(path, content, 0o644)
 }

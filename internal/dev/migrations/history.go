@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/dev/databases"
 	"github.com/paws360/pawskind/internal/migrate"
 	"github.com/paws360/pawskind/internal/problem"
@@ -53,7 +54,7 @@ func (m *Migrations) Create(description string) (string, error) {
 		return "", problem.New(problem.MigrationInvalid, "cannot read the migrations").Because(err)
 	}
 	path := filepath.Join(m.Folder, migrate.NextName(files, description))
-	file, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL, 0o644)
+	file, err := confined.OpenFile(path, os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
 		return "", problem.New(problem.FileFailed, "cannot write %s", project.Relative(path)).Because(err)
 	}

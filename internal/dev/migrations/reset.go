@@ -50,7 +50,7 @@ func (r *Reset) Run(ctx context.Context, out Output) error {
 	}
 	if scripts := initdb.New(r.Config, e); scripts != nil {
 		show := func(name string) { r.Notify("Running %s", name) }
-		if err := scripts.Run(ctx, r.env.Status.Leader, show); err != nil {
+		if _, err := scripts.Run(ctx, r.env.Status.Leader, show); err != nil {
 			return err
 		}
 	}

@@ -2,10 +2,10 @@ package migrations
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/dev/databases"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/migrate"
@@ -33,7 +33,7 @@ func Seed(ctx context.Context, w *workspace.Workspace, files []string, loaded fu
 	}
 	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }()
 	for _, file := range files {
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadData(file)
 		if err != nil {
 			return problem.New(problem.FileFailed, "cannot read %s", project.Relative(file)).Because(err)
 		}
@@ -53,7 +53,7 @@ func seedFiles(stack *project.Stack) []string {
 			continue
 		}
 		path := filepath.Join(app.Path, app.Seed)
-		if found, _ := filepath.Glob(filepath.Join(path, "*.sql")); len(found) > 0 {
+		if found, _ := confined.Glob(path, "*.sql"); len(found) > 0 {
 			slices.Sort(found)
 			files = append(files, found...)
 			continue

@@ -95,6 +95,9 @@ func (d *drill) baseline(ctx context.Context) (works bool, err error) {
 	if failure != "" {
 		for _, app := range d.result.Apps {
 			app.Reason = "the run without a fault failed"
+			if line := d.logLine(ctx, app.Name, d.result.Began); line != "" {
+				failure += "; " + app.Name + " has logged: " + line
+			}
 		}
 		d.result.Skip("all faults: without one, %s", failure)
 	}

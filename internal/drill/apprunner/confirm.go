@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/drill/appverdict"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -71,7 +71,7 @@ func (d *drill) evidence(ctx context.Context, u user) appverdict.Evidence {
 			folder = filepath.Join(d.Config.Root, folder)
 		}
 		for _, name := range appverdict.Manifests() {
-			if content, err := os.ReadFile(filepath.Join(folder, name)); err == nil {
+			if content, err := confined.ReadFile(filepath.Join(folder, name)); err == nil {
 				e.Manifests[name] = string(content)
 			}
 		}
@@ -87,7 +87,7 @@ func (d *drill) lineOf(app, name string) string {
 	service := regexp.MustCompile(`^\s+["']?` + regexp.QuoteMeta(app) + `["']?:`)
 	assignment := regexp.MustCompile(`(^|[\s{,"'])` + regexp.QuoteMeta(name) + `["']?\s*[:=]`)
 	for _, file := range slices.Concat([]string{project.File}, d.Config.Stack.Files, []string{".env"}) {
-		content, _ := os.ReadFile(filepath.Join(d.Config.Root, file)) // not every project has each
+		content, _ := confined.ReadFile(filepath.Join(d.Config.Root, file)) // not every project has each
 		lines := strings.Split(string(content), "\n")
 		from := max(slices.IndexFunc(lines, service.MatchString), 0)
 		for _, start := range []int{from, 0} { // an anchor comes before its service

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/drill/appverdict"
 	"github.com/paws360/pawskind/internal/drill/marks"
 	"github.com/paws360/pawskind/internal/drill/requests"
@@ -144,7 +145,7 @@ func (d *drill) readOptions() (file *requests.File, err error) {
 	if d.command, err = newCommand(o.Command); err != nil || o.Requests == "" {
 		return nil, err
 	}
-	content, err := os.ReadFile(o.Requests)
+	content, err := confined.ReadFile(o.Requests)
 	if err != nil {
 		return nil, problem.New(problem.RequestsInvalid, "cannot read %s", o.Requests).Because(err)
 	}

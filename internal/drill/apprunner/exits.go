@@ -108,7 +108,8 @@ func (d *drill) logLine(ctx context.Context, app string, since time.Time) string
 	for _, pod := range d.apps.podsOf(app) {
 		for _, previous := range []bool{true, false} { // the first fails if the container has not restarted
 			lines, _ := d.client.Kube.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{
-				Previous: previous, SinceSeconds: &seconds, LimitBytes: ptr.To[int64](1 << 20),
+				Container: pod.Spec.Containers[0].Name,
+				Previous:  previous, SinceSeconds: &seconds, LimitBytes: ptr.To[int64](1 << 20),
 			}).DoRaw(ctx)
 			if !bytes.HasPrefix(lines, []byte(`{"kind":"Status"`)) && d.apps.inCluster(app) {
 				text.Write(lines)

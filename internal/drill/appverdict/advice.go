@@ -139,7 +139,7 @@ var general = map[Cause]string{
 	NoKeepalive:     "set TCP keepalives of a few seconds, or ping on this connection; then connect again",
 	StaysReadOnly:   "close a connection after a read-only error, so that the next one reaches the new leader",
 	CachedAddress:   "resolve the host name again for each new connection, and set a connect timeout",
-	UnhandledError:  "handle the error of a lost connection, and connect again",
+	UnhandledError:  "catch the errors of the connection and of each query, and connect again",
 	LivenessProbe:   "let only the readiness probe ask the database, not the liveness probe",
 	NoValidation:    "let the pool test a connection before it hands it out",
 	NoReconnect:     "replace a connection after an error, and keep trying while the database is away",

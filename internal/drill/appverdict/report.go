@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"html/template"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/page"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -117,7 +117,7 @@ func (r *Result) WriteJUnit(out io.Writer) error {
 
 // Save writes the result into a folder as HTML, JSON and JUnit XML, and returns the files.
 func (r *Result) Save(folder string) (files []string, err error) {
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+	if err := confined.MkdirAll(folder, 0o755); err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot create %s", folder).Because(err)
 	}
 	base := filepath.Join(folder, r.Scenario+"-"+r.Began.UTC().Format("20060102-150405"))
@@ -126,7 +126,7 @@ func (r *Result) Save(folder string) (files []string, err error) {
 		".json": func(out io.Writer) error { return json.NewEncoder(out).Encode(r) },
 		".xml":  r.WriteJUnit,
 	} {
-		file, err := os.Create(base + ending)
+		file, err := confined.Create(base + ending)
 		if err == nil {
 			err = errors.Join(write(file), file.Close())
 		}

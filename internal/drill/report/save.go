@@ -4,17 +4,17 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/drill"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // Save writes the result of a drill into a folder as HTML, JSON and CSV, and returns the files.
 func Save(folder string, r drill.Result) ([]string, error) {
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+	if err := confined.MkdirAll(folder, 0o755); err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot create %s", folder).Because(err)
 	}
 	base := filepath.Join(folder, r.Scenario+"-"+r.Began.UTC().Format("20060102-150405"))
@@ -22,7 +22,7 @@ func Save(folder string, r drill.Result) ([]string, error) {
 	for ending, write := range map[string]func(io.Writer, drill.Result) error{
 		".html": Write, ".csv": drill.WriteCSV, ".json": writeJSON,
 	} {
-		file, err := os.Create(base + ending)
+		file, err := confined.Create(base + ending)
 		if err == nil {
 			err = errors.Join(write(file, r), file.Close())
 		}

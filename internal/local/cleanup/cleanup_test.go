@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -28,14 +27,15 @@ func TestSplit_KeepsTheUsedImagesAndThoseOfOtherCheckouts(t *testing.T) {
 
 func TestDumps_FindsWhatKilledCommandsLeave(t *testing.T) {
 	local := t.TempDir()
-	for _, folder := range []string{"restore-1", "backups/.unfinished", "backups/saved", "data"} {
+	for _, folder := range []string{"restore-1234567", "restore-notes", "backups/.unfinished", "backups/saved", "data"} {
 		require.NoError(t, os.MkdirAll(filepath.Join(local, folder), 0o700))
 		require.NoError(t, os.WriteFile(filepath.Join(local, folder, "postgres.dump"), []byte("x"), 0o600))
 	}
 	items := dumps(local)
 	require.Len(t, items, 2)
 	require.NoError(t, Remove(t.Context(), items))
-	require.NoDirExists(t, filepath.Join(local, "restore-1"))
+	require.NoDirExists(t, filepath.Join(local, "restore-1234567"))
+	require.DirExists(t, filepath.Join(local, "restore-notes"))
 	require.FileExists(t, filepath.Join(local, "backups/saved/postgres.dump"))
 }
 
@@ -56,12 +56,6 @@ func TestSizes_LeavesFilesOfTheStoreOut(t *testing.T) {
 	require.NoError(t, err)
 	require.NotContains(t, string(out), ".gitignore")
 	require.Len(t, dataItems(string(out), "shop"), 5)
-}
-
-func TestBefore_KeepsTheStagesOfRunningBuilds(t *testing.T) {
-	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
-	require.Equal(t, []string{"sha256:a", "sha256:c"}, before("sha256:a\t2026-12-21 10:00:00 +0000 UTC\n"+
-		"sha256:b\t2026-12-21 11:59:00 +0000 UTC\nsha256:c\t2026-12-20 10:00:00.123456789 +0100 CET\n", now.Add(-time.Hour)))
 }
 
 func TestDataItems_OnlyLeftoversAreRemovable(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/engine"
@@ -94,36 +93,18 @@ func (f Finder) size(ctx context.Context, refs []string) (bytes int64) {
 	return bytes
 }
 
-// buildTime is longer than a build takes. Its stages have no name yet, and must not be deleted meanwhile.
-const buildTime = time.Hour
-
-// builds finds the stages of builds, which speed up the next build.
+// builds finds the images without a name. Stages of builds are among them, but nothing tells pawskind's from those of
+// other tools, or from the result of docker commit.
 func (f Finder) builds(ctx context.Context) ([]Item, error) {
-	table, err := f.engine.Output(ctx, "image", "ls", "--no-trunc", "--filter", "dangling=true",
-		"--format", "{{.ID}}\t{{.CreatedAt}}")
-	stages := before(string(table), time.Now().Add(-buildTime))
+	out, err := f.engine.Output(ctx, "image", "ls", "--quiet", "--no-trunc", "--filter", "dangling=true")
+	stages := strings.Fields(string(out))
 	if err != nil || len(stages) == 0 {
 		return nil, err
 	}
 	return []Item{{
-		Owner: "images", What: fmt.Sprintf("%d stages of builds, of all projects; the next build takes longer", len(stages)),
-		Bytes: f.size(ctx, stages), Removable: true,
-		remove: func(ctx context.Context) error {
-			return f.engine.Run(ctx, "image", "prune", "--force", "--filter", "until="+buildTime.String())
-		},
+		Owner: "images", What: fmt.Sprintf("%d images without a name, of all tools; most are stages of builds", len(stages)),
+		Bytes: f.size(ctx, stages), Command: f.engine.Kind + " image prune",
 	}}, nil
-}
-
-// before returns the images in a table of IDs and times that were made before a time.
-func before(table string, limit time.Time) []string {
-	var ids []string
-	for line := range strings.Lines(table) {
-		id, created, _ := strings.Cut(strings.TrimSpace(line), "\t")
-		if at, err := time.Parse("2006-01-02 15:04:05 -0700 MST", created); err == nil && at.Before(limit) {
-			ids = append(ids, id)
-		}
-	}
-	return ids
 }
 
 // nodes finds the images of earlier versions of the apps in the nodes of the running cluster.

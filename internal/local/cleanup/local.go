@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/backup/scratch"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/remove"
 	"github.com/paws360/pawskind/internal/project"
 )
@@ -16,7 +18,7 @@ import (
 // cache finds the project's backups, and what pawskind has downloaded and built. To build it again can take 20 minutes.
 func (f Finder) cache(context.Context) ([]Item, error) {
 	var items []Item
-	backups := filepath.Join(f.Config.Local(), "backups")
+	backups := f.Config.Backups()
 	if size := remove.FolderSize(backups); size > 0 {
 		items = append(items, Item{
 			Owner: "backups", What: "backups of the databases", Bytes: size,
@@ -58,14 +60,24 @@ func (f Finder) leftovers(ctx context.Context) ([]Item, error) {
 	return items, err
 }
 
+// temporaryDump matches the folder in which restore reads a dump.
+var temporaryDump = regexp.MustCompile(`^restore-\d{6,}$`)
+
 // dumps finds the folders of incomplete dumps in the folder of generated files.
 func dumps(local string) (items []Item) {
-	for _, pattern := range []string{"restore-*", "backups/.unfinished"} {
-		folders, _ := filepath.Glob(filepath.Join(local, pattern))
-		for _, folder := range folders {
+	names := []string{"backups/.unfinished"}
+	entries, _ := os.ReadDir(local) // there need not be one
+	for _, entry := range entries {
+		if entry.IsDir() && temporaryDump.MatchString(entry.Name()) {
+			names = append(names, entry.Name())
+		}
+	}
+	for _, name := range names {
+		folder := filepath.Join(local, name)
+		if _, err := os.Stat(folder); err == nil {
 			items = append(items, Item{
-				Owner: "backups", What: "dump that a killed command has left", Bytes: remove.FolderSize(folder), Removable: true,
-				remove: func(context.Context) error { return os.RemoveAll(folder) },
+				Owner: "backups", What: "dump that a killed command has left: " + name, Bytes: remove.FolderSize(folder),
+				Removable: true, remove: func(context.Context) error { return confined.RemoveAll(folder) },
 			})
 		}
 	}

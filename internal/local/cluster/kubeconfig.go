@@ -3,10 +3,11 @@ package cluster
 import (
 	"fmt"
 	"maps"
-	"os"
 
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // Export writes the cluster's context into the user's kubeconfig. The current context stays as it is; only if there is
@@ -46,9 +47,9 @@ func withContext(config, own *api.Config) *api.Config {
 // scratchConfig returns a file for the kubeconfig that kind writes when it creates a cluster. In the user's own one,
 // kind would change the current context.
 func scratchConfig() (file string, remove func(), err error) {
-	folder, err := os.MkdirTemp("", "pawskind-")
+	folder, err := confined.MkdirTemp("", "pawskind-")
 	if err != nil {
 		return "", nil, err
 	}
-	return folder + "/config", func() { _ = os.RemoveAll(folder) }, nil
+	return folder + "/config", func() { _ = confined.RemoveAll(folder) }, nil
 }

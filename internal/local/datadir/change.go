@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"syscall"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -57,7 +58,7 @@ func (p Place) Delete(ctx context.Context, folder string) error {
 	}
 	ctx = context.WithoutCancel(ctx)
 	if p.hasOnly(folder) && p.Engine.Run(ctx, "volume", "rm", p.Volume) == nil {
-		return errors.Join(os.RemoveAll(folder), os.Remove(filepath.Join(p.Folder, markerFile)))
+		return errors.Join(confined.RemoveAll(folder), confined.Remove(filepath.Join(p.Folder, markerFile)))
 	}
 	return p.apply(ctx, change{Verb: verbDelete, From: p.relative(folder)})
 }
@@ -97,7 +98,7 @@ func (p Place) apply(ctx context.Context, c change) error {
 
 // withJournal calls do while no other command uses the journal.
 func (p Place) withJournal(do func(journal string) error) error {
-	folder, err := os.Open(p.Folder)
+	folder, err := confined.Open(p.Folder)
 	if err != nil {
 		return err
 	}
@@ -124,7 +125,7 @@ func (p Place) finish(ctx context.Context, journal string) error {
 	if err = c.refused(refusal); err == nil {
 		err = p.applyToFolder(c)
 	}
-	return errors.Join(err, os.Remove(journal))
+	return errors.Join(err, confined.Remove(journal))
 }
 
 // refused returns the error that change.sh has printed, or nil.
@@ -139,11 +140,11 @@ func (p Place) applyToFolder(c change) error {
 	from, to := filepath.Join(p.Folder, c.From), filepath.Join(p.Folder, c.To)
 	switch c.Verb {
 	case verbRename:
-		return os.Rename(from, to)
+		return confined.Rename(from, to)
 	case verbSwap:
 		return Swap(from, to)
 	case verbDelete:
-		return os.RemoveAll(from)
+		return confined.RemoveAll(from)
 	}
 	return fmt.Errorf("unknown change %q", c.Verb)
 }
@@ -151,17 +152,17 @@ func (p Place) applyToFolder(c change) error {
 // swapByRename exchanges two folders on systems that cannot do it in one step.
 func swapByRename(a, b string) error {
 	aside := b + ".swap"
-	if err := os.Rename(a, aside); err != nil {
+	if err := confined.Rename(a, aside); err != nil {
 		return err
 	}
-	if err := os.Rename(b, a); err != nil {
-		return errors.Join(err, os.Rename(aside, a))
+	if err := confined.Rename(b, a); err != nil {
+		return errors.Join(err, confined.Rename(aside, a))
 	}
-	return os.Rename(aside, b)
+	return confined.Rename(aside, b)
 }
 
 func readJSON(file string, value any) (found bool, err error) {
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}

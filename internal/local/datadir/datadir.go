@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/problem"
@@ -29,7 +30,7 @@ func HasData(folder string) bool {
 // Delete deletes a folder. Its files belong to the users of the containers. If this user may not
 // delete them, a container does.
 func Delete(ctx context.Context, e *engine.Engine, folder string) error {
-	err := os.RemoveAll(folder)
+	err := confined.RemoveAll(folder)
 	if err == nil {
 		return nil
 	}
@@ -37,7 +38,7 @@ func Delete(ctx context.Context, e *engine.Engine, folder string) error {
 		_, _ = e.Shell(ctx, engine.Script{
 			Image: image, Options: []string{"--volume=" + folder + ":/data"}, Text: "find /data -mindepth 1 -delete",
 		})
-		if err = os.RemoveAll(folder); err == nil {
+		if err = confined.RemoveAll(folder); err == nil {
 			return nil
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -55,7 +56,7 @@ func (p Place) Run(ctx context.Context, script string, args ...string) (string, 
 
 // Mkdir creates a folder that only its owner can enter, and its parents.
 func (p Place) Mkdir(ctx context.Context, folder string) error {
-	err := os.MkdirAll(folder, 0o700)
+	err := confined.MkdirAll(folder, 0o700)
 	if err == nil && p.Volume != "" {
 		_, err = p.Run(ctx, `umask 077 && mkdir -p -- "$1"`, p.relative(folder))
 	}
@@ -82,12 +83,12 @@ func (p Place) CopyDescriptions(from, to string) error {
 			return err
 		}
 		if entry.IsDir() {
-			return os.MkdirAll(filepath.Join(to, name), 0o700)
+			return confined.MkdirAll(filepath.Join(to, name), 0o700)
 		}
-		content, err := os.ReadFile(filepath.Join(from, name))
+		content, err := confined.ReadFile(filepath.Join(from, name))
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(filepath.Join(to, name), content, 0o600)
+		return confined.WriteFile(filepath.Join(to, name), content, 0o600)
 	})
 }

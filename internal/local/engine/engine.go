@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 )
@@ -156,13 +157,21 @@ func (e *Engine) HasImage(ctx context.Context, ref string) bool {
 	return e.Run(ctx, "image", "inspect", ref) == nil
 }
 
-// errorLine returns the most useful line of an error output: the daemon's answer, or else the last
-// line.
+// errorLine returns the most useful line of an error output: the daemon's answer, an error of PostgreSQL, or else the
+// last line before that of kubectl exec.
 func errorLine(stderr string) string {
 	lines := strings.Split(strings.TrimSpace(stderr), "\n")
+	if len(lines) > 1 && strings.HasPrefix(lines[len(lines)-1], "command terminated with exit code") {
+		lines = lines[:len(lines)-1]
+	}
 	for _, line := range lines {
 		if answer, found := strings.CutPrefix(line, "Error response from daemon: "); found {
 			return answer
+		}
+	}
+	for _, line := range slices.Backward(lines) {
+		if strings.Contains(line, "ERROR:  ") {
+			return line
 		}
 	}
 	return lines[len(lines)-1]

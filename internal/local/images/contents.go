@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/sbom"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -49,9 +49,9 @@ func (b *Builder) SBOM(ctx context.Context, image Status, folder string) (SBOM, 
 
 func writeDocument(folder, name string, document []byte) (string, error) {
 	file := filepath.Join(folder, name+".cdx.json")
-	err := os.MkdirAll(folder, 0o755)
+	err := confined.MkdirAll(folder, 0o755)
 	if err == nil {
-		err = os.WriteFile(file, document, 0o644)
+		err = confined.WriteFile(file, document, 0o644)
 	}
 	if err != nil {
 		return "", problem.New(problem.FileFailed, "cannot write %s", file).Because(err)

@@ -3,6 +3,7 @@ package images
 import (
 	"archive/tar"
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -11,12 +12,13 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
+	"github.com/paws360/pawskind/internal/git"
 	"github.com/paws360/pawskind/internal/local/engine"
 )
 
@@ -45,7 +47,7 @@ func (f file) open() (io.ReadCloser, int64, error) {
 	if f.path == "" {
 		return io.NopCloser(bytes.NewReader(f.content)), int64(len(f.content)), nil
 	}
-	in, err := os.Open(f.path)
+	in, err := confined.Open(f.path)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -114,7 +116,7 @@ func addSources(files map[string]file, folder string, image Image) error {
 // sources returns the files of a folder that git tracks or does not ignore, so that leftovers of
 // builds and tests do not change a tag. Without git, it returns all files outside skippedFolders.
 func sources(folder string) ([]string, error) {
-	out, err := exec.Command("git", "-C", folder, "ls-files", "-co", "--exclude-standard", "-z").Output()
+	out, err := git.Command(context.Background(), folder, "ls-files", "-co", "--exclude-standard", "-z").Output()
 	if err == nil && len(out) > 0 {
 		var paths []string
 		for _, name := range strings.Split(strings.TrimRight(string(out), "\x00"), "\x00") {
@@ -155,7 +157,7 @@ func (i Image) recipe(root string) ([]byte, error) {
 	if i.Recipe != nil {
 		return i.Recipe, nil
 	}
-	text, err := os.ReadFile(i.dockerfile(root))
+	text, err := confined.ReadFile(i.dockerfile(root))
 	if err != nil {
 		return nil, fmt.Errorf("read the Dockerfile of %s: %w", i.Name, err)
 	}
@@ -263,7 +265,7 @@ func addFile(archive *tar.Writer, f file) error {
 func CABundle() ([]byte, error) {
 	for _, variable := range []string{"SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "CURL_CA_BUNDLE"} {
 		if path := os.Getenv(variable); path != "" {
-			content, err := os.ReadFile(path)
+			content, err := confined.ReadFile(path)
 			if err != nil {
 				return nil, fmt.Errorf("read the CA bundle of %s: %w", variable, err)
 			}

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
@@ -17,6 +16,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/partial"
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/google/go-containerregistry/pkg/v1/types"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // loadNewLayers loads an image into a node without the layers that the node has from other images. It reports false if
@@ -28,11 +29,11 @@ func (b *Builder) loadNewLayers(ctx context.Context, to destination, ref string)
 		return false
 	}
 	// The engine writes the list of layers last, so the archive has to be read twice.
-	file, err := os.CreateTemp("", "pawskind-image-")
+	file, err := confined.CreateTemp("", "pawskind-image-")
 	if err != nil {
 		return false
 	}
-	defer func() { _, _ = file.Close(), os.Remove(file.Name()) }()
+	defer func() { _, _ = file.Close(), confined.Remove(file.Name()) }()
 	if err := b.Engine.Save(ctx, file, ref); err != nil {
 		return false
 	}

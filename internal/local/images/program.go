@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/gobuild"
 )
 
@@ -17,11 +18,11 @@ const programModule = "program.mod"
 // withProgram compiles the image's program and returns the image with it in its context. The program has no effect on
 // the tag: programModule and its checksums, which are in the context, determine it.
 func withProgram(ctx context.Context, root string, image Image) (Image, error) {
-	work, err := os.MkdirTemp("", "pawskind-program-")
+	work, err := confined.MkdirTemp("", "pawskind-program-")
 	if err != nil {
 		return image, fmt.Errorf("compile the program of image %s: %w", image.Name, err)
 	}
-	defer func() { _ = os.RemoveAll(work) }()
+	defer func() { _ = confined.RemoveAll(work) }()
 	program := filepath.Join(work, "program")
 	command := exec.CommandContext(ctx, "go", "build", "-mod=readonly",
 		"-modfile="+filepath.Join(image.folder(root), programModule), "-trimpath", "-gcflags=all="+gobuild.CompilerFlags(),
@@ -31,7 +32,7 @@ func withProgram(ctx context.Context, root string, image Image) (Image, error) {
 	if out, err := command.CombinedOutput(); err != nil {
 		return image, &BuildError{Image: image.Name, Log: string(out), Err: err}
 	}
-	content, err := os.ReadFile(program)
+	content, err := confined.ReadData(program)
 	if err != nil {
 		return image, fmt.Errorf("read the program of image %s: %w", image.Name, err)
 	}

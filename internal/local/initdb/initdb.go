@@ -3,6 +3,7 @@ package initdb
 
 import (
 	"archive/tar"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	_ "embed"
@@ -20,6 +21,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/install"
@@ -54,7 +56,7 @@ func New(config *project.Config, e *engine.Engine) *Scripts {
 
 // Pending reports whether the scripts have to run, and names those that are newer than the data.
 func (s *Scripts) Pending() (run bool, changed []string, err error) {
-	content, err := os.ReadFile(s.record)
+	content, err := confined.ReadData(s.record)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !s.filled:
 		return true, nil, nil
@@ -68,7 +70,7 @@ func (s *Scripts) Pending() (run bool, changed []string, err error) {
 		return false, nil, problem.New(problem.FileFailed, "cannot read %s", s.record).Because(err)
 	}
 	for _, file := range s.database.InitScripts {
-		digest, err := fileDigest(file)
+		digest, err := s.digest(file)
 		if err != nil {
 			return false, nil, err
 		}
@@ -83,22 +85,68 @@ func (s *Scripts) Pending() (run bool, changed []string, err error) {
 var runScript string
 
 // Run executes all scripts on the leader as the project's user, in the folder and with the variables that the official
-// image gives them.
-func (s *Scripts) Run(ctx context.Context, leader string, show func(script string)) error {
+// image gives them. It returns the settings that they have changed by ALTER SYSTEM.
+func (s *Scripts) Run(ctx context.Context, leader string, show func(script string)) (settings []string, err error) {
 	reader, writer := io.Pipe()
 	go func() { writer.CloseWithError(s.archive(writer)) }()
 	unpack := []string{"tar", "-xf", "-", "-C", "/", "--no-same-owner", "--no-overwrite-dir"}
-	if err := s.exec(ctx, leader, reader, unpack...); err != nil {
-		return problem.New(problem.InitScriptFailed, "the init scripts cannot be copied to %s", leader).Because(err)
+	if err := s.exec(ctx, leader, reader, io.Discard, unpack...); err != nil {
+		return nil, problem.New(problem.InitScriptFailed, "the init scripts cannot be copied to %s", leader).Because(err)
 	}
-	defer func() { _ = s.exec(context.WithoutCancel(ctx), leader, nil, "rm", "-rf", variablesFile, runFile) }()
+	defer func() {
+		_ = s.exec(context.WithoutCancel(ctx), leader, nil, io.Discard, "rm", "-rf", variablesFile, runFile)
+	}()
+	command := []string{"bash", runFile, cmp.Or(s.database.InitLocale, "C")}
+	for _, file := range s.database.InitScripts {
+		command = append(command, s.target(file))
+	}
+	p := &steps{show: show}
+	if err := p.failure(s.exec(ctx, leader, nil, p, command...)); err != nil {
+		return nil, err
+	}
+	return p.settings, s.saveRecord()
+}
+
+// steps reads what initdb.sh prints.
+type steps struct {
+	show     func(script string)
+	unread   string
+	current  string
+	done     bool
+	settings []string
+}
+
+func (s *steps) Write(text []byte) (int, error) {
+	lines := strings.Split(s.unread+string(text), "\n")
+	s.unread = lines[len(lines)-1]
+	for _, line := range lines[:len(lines)-1] {
+		switch word, rest, _ := strings.Cut(line, " "); word {
+		case "run":
+			s.current = rest
+			s.show(rest)
+		case "done":
+			s.done, s.settings = true, strings.Fields(rest)
+		}
+	}
+	return len(text), nil
+}
+
+// failure returns the error of a run that has ended with err.
+func (s *steps) failure(err error) error {
+	switch {
+	case err != nil:
+		return problem.New(problem.InitScriptFailed, "the script %s failed", s.current).Because(err)
+	case !s.done:
+		return problem.New(problem.InitScriptFailed, "the script %s has ended the shell, so no later one ran", s.current).
+			Do("Make it executable or remove its exit, then run pawskind reset")
+	}
+	return nil
+}
+
+func (s *Scripts) saveRecord() error {
 	done := map[string]string{}
 	for _, file := range s.database.InitScripts {
-		show(filepath.Base(file))
-		if err := s.exec(ctx, leader, nil, "bash", runFile, s.target(file)); err != nil {
-			return problem.New(problem.InitScriptFailed, "the script %s failed", filepath.Base(file)).Because(err)
-		}
-		digest, err := fileDigest(file)
+		digest, err := s.digest(file)
 		if err != nil {
 			return err
 		}
@@ -108,7 +156,7 @@ func (s *Scripts) Run(ctx context.Context, leader string, show func(script strin
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(s.record, content, 0o600); err != nil {
+	if err := confined.WriteFile(s.record, content, 0o600); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", s.record).Because(err)
 	}
 	return nil
@@ -143,6 +191,9 @@ func (s *Scripts) archive(out io.Writer) error {
 		return err
 	}
 	err := errors.Join(add(variablesFile, 0o600, s.variables()), add(runFile, 0o600, []byte(runScript)))
+	for name, content := range s.database.InlineScripts {
+		err = errors.Join(err, add(name, 0o444, content))
+	}
 	for _, v := range s.database.InitFiles {
 		source, broken := filepath.EvalSymlinks(v.Source) // a walk does not follow a link
 		if broken != nil {
@@ -157,7 +208,7 @@ func (s *Scripts) archive(out io.Writer) error {
 			if err != nil || !info.Mode().IsRegular() {
 				return nil //nolint:nilerr // such as a broken link, which no script can read either
 			}
-			content, err := os.ReadFile(file)
+			content, err := confined.ReadData(file)
 			if err != nil {
 				return err
 			}
@@ -193,13 +244,12 @@ func (s *Scripts) variables() []byte {
 		values = map[string]string{}
 	}
 	maps.Copy(values, map[string]string{
-		"PGHOST": patroni.SocketDir, "PGUSER": s.database.User, "PGDATABASE": s.database.Name,
-		"PGPASSWORD": s.database.Password, "POSTGRES_USER": s.database.User, "POSTGRES_DB": s.database.Name,
-		"POSTGRES_PASSWORD": s.database.Password,
+		"PGHOST": patroni.SocketDir, "PGUSER": s.database.User, "PGPASSWORD": s.database.Password,
+		"POSTGRES_USER": s.database.User, "POSTGRES_DB": s.database.Name, "POSTGRES_PASSWORD": s.database.Password,
 	})
 	var script strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		if shellName.MatchString(name) && name != "PATH" {
+		if shellName.MatchString(name) && name != "PATH" && name != "PGDATA" {
 			fmt.Fprintf(&script, "export %s='%s'\n", name, strings.ReplaceAll(values[name], "'", `'\''`))
 		}
 	}
@@ -207,15 +257,18 @@ func (s *Scripts) variables() []byte {
 }
 
 // exec runs a command in the leader's pod.
-func (s *Scripts) exec(ctx context.Context, pod string, in io.Reader, command ...string) error {
+func (s *Scripts) exec(ctx context.Context, pod string, in io.Reader, out io.Writer, command ...string) error {
 	target := cluster.Pod{Cluster: s.cluster, Namespace: s.namespace, Name: pod}
-	return s.engine.Stream(ctx, in, io.Discard, target.Exec([]string{"-i"}, command...)...)
+	return s.engine.Stream(ctx, in, out, target.Exec([]string{"-i"}, command...)...)
 }
 
-func fileDigest(file string) (string, error) {
-	content, err := os.ReadFile(file)
-	if err != nil {
-		return "", problem.New(problem.FileFailed, "cannot read %s", file).Because(err)
+func (s *Scripts) digest(file string) (string, error) {
+	content, inline := s.database.InlineScripts[file]
+	if !inline {
+		var err error
+		if content, err = confined.ReadData(file); err != nil {
+			return "", problem.New(problem.FileFailed, "cannot read %s", file).Because(err)
+		}
 	}
 	sum := sha256.Sum256(content)
 	return hex.EncodeToString(sum[:]), nil

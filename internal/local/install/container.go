@@ -53,7 +53,7 @@ func containerSpec(a project.App, stack project.Stack, root string) v1alpha1.App
 			ReadOnly: c.ReadOnly, NoNewPrivileges: c.NoNewPrivileges, DropCapabilities: c.DropCapabilities,
 			Restart: v1alpha1.RestartPolicy(c.Restart), HealthCheck: healthCheck(c.HealthCheck), Hostname: c.Hostname,
 			TTY: c.TTY, Stdin: c.Stdin, StopSeconds: c.StopSeconds, Init: c.Init, Sysctls: c.Sysctls, Started: c.Started,
-			Mounts: append(appMounts(a, root), covers(c.Volumes, root)...),
+			Mounts: append(appMounts(a, root), covers(c.Volumes, root, stack.Private)...),
 		},
 	}
 	if a.HostPort != 0 {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/naming"
@@ -93,7 +93,7 @@ func overlay(env *v1alpha1.PawsEnvironment, spec map[string]any) error {
 }
 
 func read(file string) (*v1alpha1.PawsEnvironment, error) {
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	if err != nil {
 		return nil, problem.New(problem.EnvironmentInvalid, "cannot read %s", file).Because(err)
 	}

@@ -382,7 +382,7 @@ func TestCheckData_AcceptsOnlyOwnFolders(t *testing.T) {
 			file := filepath.Join(root, c.file)
 			require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
 			require.NoError(t, os.WriteFile(file, nil, 0o600))
-			require.NoError(t, Folders(root, []Claim{{Namespace: "paws", Name: "data-etcd-1", Size: "1Gi"}}))
+			require.Equal(t, c.fine, Folders(root, []Claim{{Namespace: "paws", Name: "data-etcd-1", Size: "1Gi"}}) == nil)
 			require.Equal(t, c.fine, CheckData(root) == nil)
 		})
 	}

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/volumes"
 	"github.com/paws360/pawskind/internal/problem"
@@ -68,6 +69,13 @@ func HostFolders(c *project.Config) []cluster.Mount {
 	return mounts
 }
 
+// Mounted returns those of the folders that an app of the environment mounts, in whole or in part.
+func Mounted(env *v1alpha1.PawsEnvironment, folders []cluster.Mount) []cluster.Mount {
+	return slices.DeleteFunc(slices.Clone(folders), func(m cluster.Mount) bool {
+		return !slices.ContainsFunc(appClaims(env), func(c Claim) bool { return c.path == m.Node })
+	})
+}
+
 func hostMount(folder string) cluster.Mount {
 	return cluster.Mount{Host: folder, Node: path.Join(cluster.MountsPath, digest(folder))}
 }
@@ -114,15 +122,14 @@ func VolumeFolder(app string, v project.Volume) string {
 
 // covers returns empty folders in the place of the project's passwords and data, where a service mounts the folder that
 // contains them.
-func covers(volumes []project.Volume, root string) []v1alpha1.AppMountSpec {
+func covers(volumes []project.Volume, root string, private []string) []v1alpha1.AppMountSpec {
 	var list []v1alpha1.AppMountSpec
-	secret := filepath.Join(root, project.LocalFolder)
+	private = append([]string{filepath.Join(root, project.LocalFolder)}, private...)
 	for _, v := range volumes {
-		if v.Source == "" || !project.Within(v.Source, secret) {
-			continue
-		}
-		if inner, err := filepath.Rel(v.Source, secret); err == nil {
-			list = append(list, v1alpha1.AppMountSpec{Path: path.Join(v.Target, filepath.ToSlash(inner))})
+		for _, secret := range private {
+			if inner, err := filepath.Rel(v.Source, secret); err == nil && v.Source != "" && project.Within(v.Source, secret) {
+				list = append(list, v1alpha1.AppMountSpec{Path: path.Join(v.Target, filepath.ToSlash(inner))})
+			}
 		}
 	}
 	return list
@@ -173,6 +180,15 @@ func claimObjects(env *v1alpha1.PawsEnvironment) ([]*unstructured.Unstructured, 
 	return objects, nil
 }
 
+// dependencyFolders hold only what a build has installed or compiled. A volume without a name at such a folder, below
+// mounted sources, is there to keep the files of the image visible. Any other one can have what the app has written.
+var dependencyFolders = []string{
+	"node_modules", "bower_components", "vendor", ".venv", "venv", ".next", ".nuxt", "target", "obj", "deps", "_build",
+}
+
+// volumeName matches what VolumeFolder returns, except for . and ..
+var volumeName = regexp.MustCompile(`^[@\w.-]*[@\w-][@\w.-]*$`)
+
 // NewVolumes returns the volumes that get the files of an image if they are new.
 func NewVolumes(env *v1alpha1.PawsEnvironment) []volumes.Volume {
 	var list []volumes.Volume
@@ -181,10 +197,10 @@ func NewVolumes(env *v1alpha1.PawsEnvironment) []volumes.Volume {
 			continue
 		}
 		for _, m := range a.Container.Mounts {
-			if m.Claim != volumesClaim {
+			// The node fills a volume as root. A folder inside one is not filled, because the way to it can have links.
+			if m.Claim != volumesClaim || !volumeName.MatchString(m.SubPath) {
 				continue
 			}
-			// A volume without a name below mounted sources only keeps files of the image visible, such as node_modules.
 			covered := func(other v1alpha1.AppMountSpec) bool {
 				return strings.HasPrefix(other.Claim, mountClaim) &&
 					strings.HasPrefix(m.Path, strings.TrimSuffix(other.Path, "/")+"/")
@@ -192,7 +208,8 @@ func NewVolumes(env *v1alpha1.PawsEnvironment) []volumes.Volume {
 			list = append(list, volumes.Volume{
 				Folder: path.Join(cluster.DataPath, claimFolder(env.Namespace, volumesClaim), m.SubPath),
 				Image:  a.Image, Target: m.Path,
-				Follows: strings.HasPrefix(m.SubPath, "@") && slices.ContainsFunc(a.Container.Mounts, covered),
+				Follows: strings.HasPrefix(m.SubPath, "@") && slices.ContainsFunc(a.Container.Mounts, covered) &&
+					slices.Contains(dependencyFolders, path.Base(m.Path)),
 			})
 		}
 	}
@@ -210,7 +227,7 @@ func CreateSources(stack project.Stack) error {
 				continue
 			}
 			if _, err := os.Stat(v.Source); errors.Is(err, fs.ErrNotExist) {
-				if err := os.MkdirAll(v.Source, 0o755); err != nil {
+				if err := confined.MkdirAll(v.Source, 0o755); err != nil {
 					return problem.New(problem.FileFailed, "cannot create %s, which %s mounts", v.Source, a.Name).Because(err)
 				}
 			}

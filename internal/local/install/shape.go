@@ -2,12 +2,12 @@ package install
 
 import (
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
@@ -76,7 +76,7 @@ func SaveShape(root string, env *v1alpha1.PawsEnvironment) error {
 		return err
 	}
 	file := shapeFile(root, env.Namespace)
-	if err := os.WriteFile(file, append(content, '\n'), 0o644); err != nil {
+	if err := confined.WriteFile(file, append(content, '\n'), 0o644); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 	}
 	return nil
@@ -88,7 +88,7 @@ func SetPostgres(root, namespace, version string) error {
 	saved.Postgres = version
 	content, err := json.Marshal(saved)
 	if err == nil {
-		err = os.WriteFile(file, append(content, '\n'), 0o644)
+		err = confined.WriteFile(file, append(content, '\n'), 0o644)
 	}
 	return err
 }
@@ -96,7 +96,8 @@ func SetPostgres(root, namespace, version string) error {
 // savedShape returns the shape of the data of an earlier start. It is empty without any.
 func savedShape(root, namespace string) shape {
 	var saved shape
-	if content, err := os.ReadFile(shapeFile(root, namespace)); err == nil && json.Unmarshal(content, &saved) != nil {
+	content, err := confined.ReadFile(shapeFile(root, namespace))
+	if err == nil && json.Unmarshal(content, &saved) != nil {
 		return shape{}
 	}
 	return saved
@@ -130,7 +131,7 @@ func HasRun(root, namespace string) bool { return savedShape(root, namespace).Po
 
 // CheckShape returns an error if the environment cannot start on the data of an earlier cluster.
 func CheckShape(root string, env *v1alpha1.PawsEnvironment) error {
-	content, err := os.ReadFile(shapeFile(root, env.Namespace))
+	content, err := confined.ReadFile(shapeFile(root, env.Namespace))
 	if err != nil {
 		return nil //nolint:nilerr // there is no data yet
 	}

@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
@@ -190,20 +191,15 @@ func (claim Claim) volume() *corev1.PersistentVolume {
 // DataMark is the name of a file in every data folder that pawskind created.
 const DataMark = ".pawskind"
 
-// createDataFolder creates a cluster's data folder, which other users cannot enter. It adds
-// DataMark if the folder contains only data of pawskind.
+// createDataFolder creates a cluster's data folder, which other users cannot enter, and adds DataMark.
 func createDataFolder(root string) error {
-	if err := os.MkdirAll(root, 0o700); err != nil {
+	if err := confined.MkdirAll(root, 0o700); err != nil {
 		return err
 	}
-	if err := os.Chmod(root, 0o700); err != nil { // older versions created it with other permissions
+	if err := confined.Chmod(root, 0o700); err != nil { // older versions created it with other permissions
 		return err
 	}
-	entries, err := os.ReadDir(root)
-	if err != nil || len(entries) > 0 && CheckData(root) != nil {
-		return err
-	}
-	return os.WriteFile(
+	return confined.WriteFile(
 		filepath.Join(root, DataMark),
 		[]byte("pawskind created this folder. 'pawskind reset' deletes it.\n"),
 		0o600,
@@ -234,6 +230,9 @@ func CheckData(root string) error {
 // Folders creates the claims' folders on the host. They are writable for all, because kubelet gives
 // them to the group of their pod. The data folder above them is closed to other users.
 func Folders(root string, claims []Claim) error {
+	if err := CheckData(root); err != nil {
+		return err
+	}
 	if err := createDataFolder(root); err != nil {
 		return problem.New(problem.FileFailed, "cannot create the data folder %s", root).Because(err)
 	}
@@ -242,9 +241,9 @@ func Folders(root string, claims []Claim) error {
 			continue
 		}
 		folder := filepath.Join(root, filepath.FromSlash(claim.relative()))
-		err := os.MkdirAll(folder, 0o755)
+		err := confined.MkdirAll(folder, 0o755)
 		if info, statErr := os.Stat(folder); err == nil && statErr == nil && info.Mode().Perm() == 0o755 {
-			err = os.Chmod(folder, 0o777) // MkdirAll applies the umask
+			err = confined.Chmod(folder, 0o777) // MkdirAll applies the umask
 		}
 		if err != nil {
 			return problem.New(problem.FileFailed, "cannot create the folder of a volume").Because(err)

@@ -2,10 +2,10 @@ package join
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/project/compose"
@@ -22,7 +22,7 @@ func WriteOverride(c *project.Config, program string) error {
 	for _, service := range c.Stack.Replaced {
 		fmt.Fprintf(&b, "  %q: !override {provider: {type: %q, options: {name: %s}}}\n", service, program, c.Name)
 	}
-	if err := os.WriteFile(OverrideFile(c), []byte(b.String()), 0o600); err != nil {
+	if err := confined.WriteFile(OverrideFile(c), []byte(b.String()), 0o600); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", OverrideFile(c)).Because(err)
 	}
 	return nil

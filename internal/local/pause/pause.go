@@ -4,8 +4,8 @@ package pause
 import (
 	"context"
 	"errors"
-	"os"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/problem"
@@ -30,7 +30,7 @@ func Pause(ctx context.Context, w *workspace.Workspace) error {
 	}
 	ctx = context.WithoutCancel(ctx)
 	// Commands that copy data continue frozen nodes, unless the user has paused them.
-	if err := os.WriteFile(w.Config.PausedFile(), nil, 0o600); err != nil {
+	if err := confined.WriteFile(w.Config.PausedFile(), nil, 0o600); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", w.Config.PausedFile()).Because(err)
 	}
 	if err := c.Pause(ctx, nodes); err != nil {

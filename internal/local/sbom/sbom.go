@@ -1,5 +1,5 @@
-// Package sbom lists the software in a container image: Debian packages, Go modules, npm packages
-// and Maven artifacts. It writes the list as a CycloneDX document.
+// Package sbom lists the software in a container image: Debian packages, Go modules, packages of npm and
+// PyPI, and Maven artifacts. It writes the list as a CycloneDX document.
 package sbom
 
 import (
@@ -20,6 +20,7 @@ const (
 	Go      = "golang"
 	NPM     = "npm"
 	Maven   = "maven"
+	PyPI    = "pypi"
 	Unknown = "generic"
 )
 
@@ -102,6 +103,8 @@ func readerFor(name string, header *tar.Header) reader {
 		return readLock
 	case base == "package.json" && strings.Contains(name, "/node_modules/"):
 		return readModule
+	case base == "INSTALLER" && path.Ext(path.Dir(name)) == ".dist-info":
+		return readPython
 	case strings.HasSuffix(base, ".cdx.json"):
 		return readDocument
 	case path.Ext(base) == ".jar":

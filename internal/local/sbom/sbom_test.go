@@ -205,3 +205,10 @@ func TestRead_ReturnsErrors(t *testing.T) {
 	_, err = Read(image(t, map[string][]byte{"app/a.jar": []byte("no archive")}))
 	require.ErrorContains(t, err, "/app/a.jar")
 }
+
+func TestRead_PackagesOfPip(t *testing.T) {
+	require.Equal(t, []string{"pypi patroni 4.1.5"}, names(t, map[string][]byte{
+		"usr/lib/python3/dist-packages/patroni-4.1.5.dist-info/INSTALLER": []byte("pip\n"),
+		"usr/lib/python3/dist-packages/click-8.2.0.dist-info/INSTALLER":   []byte("debian\n"),
+	}))
+}

@@ -48,5 +48,10 @@ func (s *Start) runScripts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return s.scripts.Run(ctx, report.Leader, func(script string) { s.Show(52, "Running %s", script) })
+	settings, err := s.scripts.Run(ctx, report.Leader, func(script string) { s.Show(52, "Running %s", script) })
+	if len(settings) > 0 {
+		s.Note("WARNING: init scripts have set %s by ALTER SYSTEM, which reaches one member at most. "+
+			"Set them in pawskind.yaml, under spec.postgres.parameters", strings.Join(settings, ", "))
+	}
+	return err
 }

@@ -27,10 +27,10 @@ func (s *Start) warnOfBuilds(context.Context) error {
 	return nil
 }
 
-// createFolders creates the folders of the volumes, and of the sources that apps mount.
+// createFolders creates the folders of the volumes.
 func (s *Start) createFolders(context.Context) error {
-	if err := install.Folders(s.Config.ClusterData(), install.Claims(s.env)); err != nil {
-		return err
-	}
-	return install.CreateSources(*s.Config.Stack)
+	return install.Folders(s.Config.ClusterData(), install.Claims(s.env))
 }
+
+// createSources creates the folders that apps mount.
+func (s *Start) createSources(context.Context) error { return install.CreateSources(*s.Config.Stack) }

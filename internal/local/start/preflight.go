@@ -21,6 +21,9 @@ func (s *Start) checkHost(ctx context.Context) error {
 		if s.nodes, err = s.cluster.Nodes(ctx); err != nil {
 			return err
 		}
+		if err := s.CheckOwner(ctx, s.cluster, s.nodes); err != nil { // before anything can delete it
+			return err
+		}
 	}
 	s.state = cluster.StateOf(s.nodes)
 	if err := ctx.Err(); err != nil {

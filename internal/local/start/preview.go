@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/consent"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/parity"
@@ -27,8 +28,10 @@ type Preview struct {
 	// Addresses are those of the services on this machine.
 	Addresses []workspace.Address `json:"addresses"`
 	// Folders are those of this machine that apps mount.
-	Folders []string       `json:"folders,omitempty"`
-	Notes   []project.Note `json:"notes,omitempty"`
+	Folders []string `json:"folders,omitempty"`
+	// Wants is what the project gets beyond its own folder, if the user agrees.
+	Wants []consent.Want `json:"wants,omitempty"`
+	Notes []project.Note `json:"notes,omitempty"`
 	// YAML is the text of the environment.
 	YAML []byte `json:"-"`
 }
@@ -47,6 +50,7 @@ func NewPreview(ctx context.Context, w *workspace.Workspace) (*Preview, error) {
 		return nil, fmt.Errorf("write the environment: %w", err)
 	}
 	p := &Preview{Variables: map[string][]string{}, Notes: stack.Notes, Addresses: w.Addresses(env), YAML: text}
+	p.Wants = consent.Of(w.Config, env)
 	if stack.Postgres != nil {
 		for _, script := range stack.Postgres.InitScripts {
 			p.InitScripts = append(p.InitScripts, project.Relative(script))
@@ -98,6 +102,7 @@ func hideSecrets(env *v1alpha1.PawsEnvironment, stack project.Stack) {
 // user or a service, is no secret. It is nil if there are none.
 func secretWords(stack project.Stack) *regexp.Regexp {
 	values, open := slices.Collect(maps.Values(install.ComposePasswords(stack))), map[string]bool{}
+	values = append(values, stack.Secrets...)
 	if db := stack.Postgres; db != nil {
 		open[db.User], open[db.Name] = true, true
 	}
@@ -120,7 +125,7 @@ func secretWords(stack project.Stack) *regexp.Regexp {
 	}
 	slices.SortFunc(values, func(a, b string) int { return len(b) - len(a) }) // a value can begin with another
 	for i := range values {
-		values[i] = regexp.QuoteMeta(values[i])
+		values[i] = regexp.QuoteMeta(string([]rune(values[i]))) // as a pattern reads bytes that are not UTF-8
 	}
 	return regexp.MustCompile(`(^|[^\w-]|-p)(?:` + strings.Join(values, "|") + `)($|[^\w-])`)
 }

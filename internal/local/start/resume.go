@@ -97,7 +97,7 @@ func (s *Start) unresponsive(ctx context.Context, cause error) (string, error) {
 // outgrown returns why the cluster has to be created again for the present services, if the user agrees. Objects that
 // the user has put into it would be lost, so without an answer it stays.
 func (s *Start) outgrown(ctx context.Context, record cluster.Record, wanted cluster.Config) (string, error) {
-	if folder := record.Unmounted(wanted); folder != "" {
+	if folder := record.Unmounted(cluster.Config{Mounts: install.Mounted(s.env, wanted.Mounts)}); folder != "" {
 		reason := "does not see the folder " + folder
 		s.Clear()
 		return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))

@@ -77,6 +77,11 @@ func (s *Start) run(ctx context.Context) (Result, error) {
 	return r, nil
 }
 
+// isNew reports whether there was no cluster before this start.
+func (s *Start) isNew() bool { return s.state == cluster.Absent }
+
+func (s *Start) exists() bool { return !s.isNew() }
+
 // found reports whether a running cluster exists.
 func (s *Start) found() bool { return s.state == cluster.Running }
 

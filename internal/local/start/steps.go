@@ -21,6 +21,7 @@ type step struct {
 func steps() []step {
 	return []step{
 		{name: "preflight", run: (*Start).checkHost},
+		{when: (*Start).isNew, run: (*Start).askConsent},
 		{run: (*Start).openData},
 		{run: (*Start).ensureSecrets},
 		{run: (*Start).createFolders},
@@ -29,6 +30,8 @@ func steps() []step {
 		// An existing cluster is started and updated. Otherwise there is a new one.
 		{name: "cluster found", when: (*Start).found, run: (*Start).resume},
 		{name: "cluster started", when: (*Start).stopped, run: (*Start).resume},
+		{when: (*Start).exists, run: (*Start).askConsent},
+		{run: (*Start).createSources},
 		{when: (*Start).creates, run: (*Start).checkShape},
 		{name: "images", run: (*Start).ensureImages, meanwhile: []step{
 			{name: "node image", when: (*Start).creates, run: (*Start).ensureNodeImage},

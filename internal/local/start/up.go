@@ -98,6 +98,7 @@ func DryRun(ctx context.Context, w *workspace.Workspace, o Options) (*Preview, e
 	if err := o.choose(ctx, w.Config); err != nil {
 		return nil, err
 	}
+	w.Config.DryRun = true
 	return NewPreview(ctx, w)
 }
 

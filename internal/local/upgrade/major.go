@@ -25,8 +25,8 @@ import (
 type major struct {
 	*workspace.Workspace
 	user start.User
-	// leader is the pod of the present leader, and from and to are the major versions.
-	leader, from, to string
+	// from and to are the major versions.
+	from, to string
 }
 
 func (m major) snapshots() snapshots.Keeper { return snapshots.Keeper{Workspace: m.Workspace} }
@@ -53,13 +53,9 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 	m.user.Note("If this is interrupted: set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
 		m.from, project.File, saved)
 	options := start.Again(ctx, m.Workspace)
-	var roles []byte
-	err := m.alone(func(p *progress.Progress) (err error) {
-		roles, err = m.backups(p).Leave(ctx, m.leader, saved, m.to)
-		return err
-	})
+	err := m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.to) })
 	if err == nil {
-		err = tryVersion(m.Config, m.to, func() error { return m.arrive(ctx, saved, roles) })
+		err = tryVersion(m.Config, m.to, func() error { return m.arrive(ctx, saved) })
 	}
 	if err != nil {
 		return m.stay(ctx, saved, err)
@@ -96,13 +92,14 @@ func (m major) rehearse(ctx context.Context) error {
 	if err != nil {
 		return problem.OrInterrupted(ctx, err)
 	}
-	m.user.Done("PostgreSQL %s reads all %d rows of a copy (%.1f s).", m.to, rows, time.Since(began).Seconds())
+	m.user.Done("PostgreSQL %s reads a copy with all roles, objects and %d rows (%.1f s).",
+		m.to, rows, time.Since(began).Seconds())
 	return nil
 }
 
 // arrive starts the new version and restores the data. Apps may need it to become healthy, so only the databases have
 // to be ready for that.
-func (m major) arrive(ctx context.Context, saved string, roles []byte) error {
+func (m major) arrive(ctx context.Context, saved string) error {
 	if err := start.Up(ctx, m.Workspace, m.user, start.Options{}); err != nil {
 		return err
 	}
@@ -114,7 +111,7 @@ func (m major) arrive(ctx context.Context, saved string, roles []byte) error {
 		p.Show(10, "Waiting for the databases")
 		waiting, cancel := context.WithTimeout(ctx, m.Config.Timeout)
 		defer cancel()
-		env, err := client.AwaitEnvironment(waiting, env.Namespace, env.Name, func(e *v1alpha1.PawsEnvironment) bool {
+		_, err := client.AwaitEnvironment(waiting, env.Namespace, env.Name, func(e *v1alpha1.PawsEnvironment) bool {
 			return e.Status.Leader != "" && meta.IsStatusConditionTrue(e.Status.Conditions, v1alpha1.ConditionPostgresReady) &&
 				meta.IsStatusConditionTrue(e.Status.Conditions, v1alpha1.ConditionRedisReady)
 		})
@@ -124,6 +121,6 @@ func (m major) arrive(ctx context.Context, saved string, roles []byte) error {
 		if _, err := renew.SaveCA(ctx, client, m.Config); err != nil { // the new cluster has another one
 			return err
 		}
-		return m.backups(p).Arrive(ctx, env.Status.Leader, saved, roles)
+		return m.backups(p).Arrive(ctx, saved)
 	})
 }

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"os"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/start"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -31,13 +31,13 @@ func tryVersion(config *project.Config, version string, do func() error) error {
 // putBack writes the earlier text of pawskind.yaml, unless the file was changed meanwhile. If there was none, it
 // deletes the file.
 func putBack(config *project.Config, before, after []byte) error {
-	if text, err := os.ReadFile(config.File); err == nil && !bytes.Equal(text, after) {
+	if text, err := confined.ReadFile(config.File); err == nil && !bytes.Equal(text, after) {
 		return problem.New(problem.ConfigInvalid, "%s was changed meanwhile", project.File).
 			Do("Set spec.postgres.version to the version from before")
 	}
 	err := config.Rewrite(before)
 	if err == nil && before == nil {
-		err = os.Remove(config.File)
+		err = confined.Remove(config.File)
 	}
 	return err
 }

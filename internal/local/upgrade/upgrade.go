@@ -28,7 +28,7 @@ func Run(ctx context.Context, w *workspace.Workspace, user start.User, o Options
 	}
 	from := env.Spec.Postgres.Version
 	if to, _, _ := strings.Cut(o.Version, "."); to != "" && to != from {
-		return nil, major{Workspace: w, user: user, leader: env.Status.Leader, from: from, to: to}.run(ctx, o.Rehearse)
+		return nil, major{Workspace: w, user: user, from: from, to: to}.run(ctx, o.Rehearse)
 	}
 	if o.Rehearse {
 		return nil, problem.New(problem.Usage, "--rehearse tries another major version, and PostgreSQL is %s", from).

@@ -67,10 +67,10 @@ const fillScript = `set -e
 new="$1.new" && rm -rf "$new" && mkdir -p "$new"
 tar -xf - -C "$new" --numeric-owner
 rm -rf "$1" && mv "$new/$(ls -A "$new")" "$1" && rmdir "$new"
-echo "$2" >"$1.image"`
+rm -f "$1.image" && echo "$2" >"$1.image"`
 
 // emptyScript creates an empty volume.
-const emptyScript = `mkdir -p "$1" && echo "$2" >"$1.image"`
+const emptyScript = `mkdir -p "$1" && rm -f "$1.image" && echo "$2" >"$1.image"`
 
 // fill reports whether the image has files for the volume.
 func fill(ctx context.Context, e *engine.Engine, node string, v Volume) (bool, error) {

@@ -12,7 +12,7 @@ import (
 // Addresses returns the addresses of the published services on the host.
 func (w *Workspace) Addresses(env *v1alpha1.PawsEnvironment) []Address {
 	host := w.Config.Bind
-	if host == "127.0.0.1" || host == "0.0.0.0" {
+	if host == "127.0.0.1" {
 		host = "localhost"
 	}
 	cache := "redis"

@@ -74,7 +74,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 			stack.Apps[i].Drill, stack.Apps[i].Health = stack.Apps[i].Health, ""
 		}
 	}
-	stack = stack.Merge(config.Apps)
+	stack = config.Hide(stack.Merge(config.Apps))
 	stack.Notes = append(stack.Notes, install.Notes(stack)...)
 	for i := range stack.Apps {
 		if err := completeKind(&stack.Apps[i]); err != nil {

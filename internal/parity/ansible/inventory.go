@@ -51,7 +51,7 @@ func (i *Inventory) add(file, content string) error {
 		return nil
 	}
 	var document yaml.Node
-	if err := yaml.Unmarshal([]byte(content), &document); err != nil {
+	if err := yamltree.Unmarshal([]byte(content), &document); err != nil {
 		return err
 	}
 	if yamltree.Get(&document, "plugin") != nil {

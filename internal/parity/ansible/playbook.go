@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity/jinja"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
@@ -24,11 +25,11 @@ type play struct {
 // readPlays reads the playbooks of the project.
 func (p *Project) readPlays() {
 	for _, pattern := range []string{"*.yml", "*.yaml", "playbooks/*.yml", "playbooks/*.yaml"} {
-		files, _ := filepath.Glob(filepath.Join(p.Root, pattern))
+		files, _ := confined.Glob(p.Root, pattern)
 		for _, file := range files {
 			content, err := p.Read(file)
 			var document yaml.Node
-			if err != nil || yaml.Unmarshal(content, &document) != nil {
+			if err != nil || yamltree.Unmarshal(content, &document) != nil {
 				continue
 			}
 			for _, node := range yamltree.Items(yamltree.Get(&document)) {
@@ -103,7 +104,7 @@ func (p *Project) playsFor(host string, groups []string) (plays []play, roles []
 		}
 	}
 	if len(roles) == 0 {
-		folders, _ := filepath.Glob(filepath.Join(p.Root, "roles", "*"))
+		folders, _ := confined.Glob(p.Root, "roles", "*")
 		for _, folder := range folders {
 			roles = append(roles, filepath.Base(folder))
 		}
@@ -119,7 +120,7 @@ func (p *Project) withDependencies(role string, list []string) []string {
 	}
 	var meta yaml.Node
 	content, err := p.Read(filepath.Join(p.Root, "roles", role, "meta", "main.yml"))
-	if err != nil || yaml.Unmarshal(content, &meta) != nil {
+	if err != nil || yamltree.Unmarshal(content, &meta) != nil {
 		return append(list, role)
 	}
 	list = append(list, role) // before its dependencies, which can name it again
@@ -160,11 +161,11 @@ func (l play) variables(p *Project, v *Variables) {
 func (p *Project) readTasks(v *Variables, role string) {
 	folder := filepath.Join(p.Root, "roles", role)
 	for _, pattern := range []string{"tasks/*.y*ml", "tasks/*/*.y*ml"} {
-		files, _ := filepath.Glob(filepath.Join(folder, pattern))
+		files, _ := confined.Glob(folder, pattern)
 		for _, file := range files {
 			content, err := p.Read(file)
 			var document yaml.Node
-			if err == nil && yaml.Unmarshal(content, &document) == nil {
+			if err == nil && yamltree.Unmarshal(content, &document) == nil {
 				for _, task := range yamltree.Items(yamltree.Get(&document)) {
 					v.hide(task)
 				}

@@ -11,6 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity/jinja"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
@@ -151,7 +152,7 @@ func (p *Project) readFiles(v *Variables, folder, name string) {
 		p.readVariables(v, filepath.Join(folder, name+ending))
 	}
 	for _, pattern := range []string{"*", "*/*"} {
-		files, _ := filepath.Glob(filepath.Join(folder, name, pattern))
+		files, _ := confined.Glob(folder, name, pattern)
 		for _, file := range files {
 			if variableFile.MatchString(filepath.Ext(file)) {
 				p.readVariables(v, file)
@@ -172,7 +173,7 @@ func (p *Project) readVariables(v *Variables, file string) {
 		return
 	}
 	var document yaml.Node
-	if err := yaml.Unmarshal(content, &document); err != nil {
+	if err := yamltree.Unmarshal(content, &document); err != nil {
 		p.Unread[p.Name(file)] = strings.TrimPrefix(err.Error(), "yaml: ")
 		v.incomplete = "a variable can be in " + p.Name(file) + ", which is no YAML"
 		return

@@ -81,7 +81,7 @@ func literal(text string) any {
 	}
 	if strings.HasPrefix(plain, "[") || strings.HasPrefix(plain, "{") && !strings.HasPrefix(plain, "{{") {
 		var node yaml.Node
-		if yaml.Unmarshal([]byte(plain), &node) == nil {
+		if yamltree.Unmarshal([]byte(plain), &node) == nil {
 			return valueOf(yamltree.Content(&node))
 		}
 	}

@@ -5,12 +5,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/parity"
 	"github.com/paws360/pawskind/internal/problem"
@@ -63,7 +63,7 @@ func ReadRules(config *project.Config) (*parity.Rules, error) {
 	if name == "" {
 		return rules, nil
 	}
-	content, err := os.ReadFile(inProject(config, name))
+	content, err := confined.ReadFile(inProject(config, name))
 	if err == nil {
 		rules, err = rules.With(content)
 	}

@@ -3,9 +3,8 @@ package comparison
 import (
 	"context"
 	"encoding/json"
-	"os"
-	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/drill"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
@@ -85,10 +84,10 @@ func addVariables(ctx context.Context, w *workspace.Workspace, facts *parity.Fac
 // measured returns what the drills of this project have measured, from their reports.
 func measured(config *project.Config) map[string][]float64 {
 	samples := map[string][]float64{}
-	files, _ := filepath.Glob(filepath.Join(config.Local(), "drills", "*.json"))
+	files, _ := confined.Glob(config.Local(), "drills", "*.json")
 	for _, file := range files {
 		var result drill.Result
-		content, err := os.ReadFile(file)
+		content, err := confined.ReadFile(file)
 		if err != nil || json.Unmarshal(content, &result) != nil {
 			continue
 		}

@@ -2,7 +2,6 @@ package comparison
 
 import (
 	"context"
-	"os"
 	"slices"
 
 	"go.yaml.in/yaml/v3"
@@ -10,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/naming"
@@ -45,7 +45,7 @@ func (c *Comparison) handOver(ctx context.Context, client *install.Client, env *
 		data["accept.yaml"] = string(accept)
 	}
 	if name := config.Parity.Rules; name != "" {
-		content, err := os.ReadFile(inProject(config, name))
+		content, err := confined.ReadFile(inProject(config, name))
 		if err != nil {
 			return problem.New(problem.ConfigInvalid, "cannot read %s", name).Because(err)
 		}

@@ -18,6 +18,12 @@ type Scope interface {
 // Undefined is the value of a variable that nobody sets.
 type Undefined struct{ Name string }
 
+// Limits of an expression and of a template, in bytes and in statements. They also limit how deep these are nested.
+const (
+	maxExpression = 16 << 10
+	maxStatements = 2000
+)
+
 // Unknown is a value that only the running host knows.
 type Unknown struct{ Why string }
 

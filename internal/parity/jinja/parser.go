@@ -1,6 +1,9 @@
 package jinja
 
-import "slices"
+import (
+	"errors"
+	"slices"
+)
 
 // node evaluates a part of an expression.
 type node func(Scope) any
@@ -12,6 +15,9 @@ type parser struct {
 }
 
 func parse(expression string) (node, error) {
+	if len(expression) > maxExpression {
+		return nil, errors.New("the expression is too long")
+	}
 	list, err := tokens(expression)
 	if err != nil {
 		return nil, err

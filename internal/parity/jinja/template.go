@@ -106,6 +106,9 @@ func Render(template string, scope Scope) Rendered {
 	if strings.Contains(header.FindString(template), "_string") { // other signs than {{ and {%
 		return Rendered{Partial: 1}
 	}
+	if strings.Count(template, "{%") > maxStatements {
+		return Rendered{Partial: 1}
+	}
 	r := &renderer{lines: []int{1}}
 	r.block(split(template), scope)
 	return Rendered{Text: r.out.String(), Lines: r.lines, Unknown: r.unknown, Partial: r.partial}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 	"github.com/paws360/pawskind/internal/project/compose"
 )
@@ -150,7 +151,7 @@ func mountedFiles(root, source, target string) []file {
 	paths := []string{source}
 	folder := target
 	if info, err := os.Stat(source); err == nil && info.IsDir() {
-		paths, _ = filepath.Glob(filepath.Join(source, "*"))
+		paths, _ = confined.Glob(source, "*")
 	} else {
 		folder = path.Dir(target)
 	}

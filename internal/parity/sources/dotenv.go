@@ -11,6 +11,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/dotenv"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 )
 
@@ -106,7 +107,7 @@ func (l location) ownsFolder(root, folder string) bool {
 func (l location) composeValues(folder string) map[string]string {
 	values := map[string]string{}
 	for _, place := range []string{l.root, folder} {
-		files, _ := filepath.Glob(filepath.Join(place, ".env*"))
+		files, _ := confined.Glob(place, ".env*")
 		for _, file := range files {
 			found, err := l.readEnvFile(file)
 			if err != nil || l.ownsEnvFile(file) {
@@ -135,7 +136,7 @@ func (l location) composeValues(folder string) map[string]string {
 func (l location) envFiles(folder string) []string {
 	var own []string
 	for _, place := range slices.Compact([]string{l.root, folder}) {
-		files, _ := filepath.Glob(filepath.Join(place, "*env*"))
+		files, _ := confined.Glob(place, "*env*")
 		for _, file := range files {
 			base := filepath.Base(file)
 			named := l.name != "" && strings.Contains(base, "env") && hasSegment(base, l.name)

@@ -41,7 +41,7 @@ func (t *target) etcdFile(f file) {
 	if !strings.Contains(f.name, "etcd") && !strings.HasSuffix(f.name, ".yml") && !strings.HasSuffix(f.name, ".yaml") {
 		return
 	}
-	if err := yaml.Unmarshal([]byte(f.text), &document); err != nil {
+	if err := yamltree.Unmarshal([]byte(f.text), &document); err != nil {
 		t.Miss(f.source, "this is not YAML: "+strings.TrimPrefix(err.Error(), "yaml: "))
 		return
 	}

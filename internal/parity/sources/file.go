@@ -10,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // maxFile is more than any description has. Links in a cloned repository can lead to files without an end.
@@ -27,11 +29,34 @@ func readFile(path string) ([]byte, error) {
 	if !info.Mode().IsRegular() || info.Size() > maxFile {
 		return nil, fmt.Errorf("%s is no file with a description", path)
 	}
-	content, err := os.ReadFile(path)
+	content, err := confined.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
 	return decode(content)
+}
+
+// maxNesting is how many brackets, and signs before a value, can be open in Terraform, whose parser has no limit.
+const maxNesting = 5000
+
+func checkNesting(content []byte) error {
+	depth, signs := 0, 0
+	for _, c := range content {
+		switch c {
+		case '(', '[', '{':
+			depth++
+		case ')', ']', '}':
+			depth = max(depth-1, 0)
+		case '!', '-', '?':
+			signs++
+		case '\n':
+			signs = 0
+		}
+		if depth+signs > maxNesting {
+			return fmt.Errorf("it is nested more than %d deep", maxNesting)
+		}
+	}
+	return nil
 }
 
 // decode returns a text in UTF-8. PowerShell and spreadsheets write UTF-16 with a byte-order mark, and sometimes

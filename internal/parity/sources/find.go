@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 )
 
@@ -240,7 +241,7 @@ func chartOf(root, values string) string {
 	}
 	var charts []string
 	for _, pattern := range []string{"*/Chart.yaml", "*/*/Chart.yaml"} {
-		files, _ := filepath.Glob(filepath.Join(root, pattern))
+		files, _ := confined.Glob(root, pattern)
 		for _, file := range files {
 			charts = append(charts, filepath.Dir(file))
 		}

@@ -55,6 +55,9 @@ func readObjects(source string, content []byte, rendered bool) ([]object, error)
 		if errors.Is(err, io.EOF) {
 			return list, nil
 		}
+		if err == nil {
+			err = yamltree.Check(document)
+		}
 		if err != nil {
 			return list, fmt.Errorf("%s: %w", source, err)
 		}

@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strings"
 
+	nodes "go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // offline is a file system in which no kustomization refers to another machine. kustomize would fetch such entries with
@@ -34,7 +36,10 @@ func (o *offline) ReadFile(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if content, err = decode(content); err != nil || !kustomizationFile.MatchString(filepath.Base(path)) {
+	if content, err = decode(content); err == nil {
+		err = checkBuiltins(string(content))
+	}
+	if err != nil || !kustomizationFile.MatchString(filepath.Base(path)) {
 		return content, err
 	}
 	var k types.Kustomization
@@ -44,7 +49,10 @@ func (o *offline) ReadFile(path string) ([]byte, error) {
 	changed := o.leaveOut(path, &k)
 	for _, entry := range entries(k) { // without a patch, the base's values would count
 		switch {
-		case strings.Contains(entry, "\n"): // a patch as text
+		case strings.Contains(entry, "\n") || strings.HasPrefix(entry, "{"): // a patch or a transformer as text
+			if err := checkBuiltins(entry); err != nil {
+				return nil, err
+			}
 		case remote.MatchString(entry):
 			return nil, fmt.Errorf("%s is on another machine, which is not asked", entry)
 		case !o.Exists(filepath.Join(filepath.Dir(path), entry)):
@@ -56,6 +64,37 @@ func (o *offline) ReadFile(path string) ([]byte, error) {
 	}
 	return yaml.Marshal(k)
 }
+
+// checkBuiltins returns an error if a transformer or generator of kustomize names a file on another machine.
+func checkBuiltins(text string) (err error) {
+	var visit func(node *nodes.Node, builtin, isFile bool)
+	visit = func(node *nodes.Node, builtin, isFile bool) {
+		_, path, _ := strings.Cut(yamltree.Text(node), "=")
+		if builtin && isFile && (remote.MatchString(yamltree.Text(node)) || remote.MatchString(path)) {
+			err = fmt.Errorf("%s is on another machine, which is not asked", node.Value)
+		}
+		builtin = builtin || yamltree.Text(yamltree.Get(node, "apiVersion")) == "builtin"
+		for key, value := range yamltree.Pairs(node) {
+			visit(value, builtin, fileKey.MatchString(key))
+		}
+		for _, item := range yamltree.Items(node) {
+			visit(item, builtin, isFile)
+		}
+	}
+	for decoder := nodes.NewDecoder(strings.NewReader(text)); err == nil; {
+		var document nodes.Node
+		if decoder.Decode(&document) != nil {
+			break // the end, or a file that is no YAML
+		}
+		if err = yamltree.Check(&document); err == nil {
+			visit(yamltree.Content(&document), false, false)
+		}
+	}
+	return err
+}
+
+// fileKey matches the keys under which these name files.
+var fileKey = regexp.MustCompile(`(?i)^(paths?|files|envs?|targetFilePath)$`)
 
 // leaveOut removes whole objects that are not here: resources, and the files of secrets, which are not in a repository.
 func (o *offline) leaveOut(path string, k *types.Kustomization) (changed bool) {

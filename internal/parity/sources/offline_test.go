@@ -82,3 +82,11 @@ func TestOffline_LeavesSecretsOut(t *testing.T) {
 	require.NotContains(t, content, "secrets.env")
 	require.Contains(t, content, "deployment.yaml")
 }
+
+func TestOffline_AsksNoOtherMachineForATransformer(t *testing.T) {
+	const transformer = "{apiVersion: builtin, kind: PatchTransformer, metadata: {name: a}, path: 'http://127.0.0.1:1/a'}"
+	_, _, err := readKustomization(t, "transformers: [\""+transformer+"\"]")
+	require.ErrorContains(t, err, "on another machine")
+	require.ErrorContains(t, checkBuiltins("a: 1\n---\napiVersion: builtin\nfiles: [a=https://example.org/a]"), "another")
+	require.NoError(t, checkBuiltins("apiVersion: v1\ndata: {path: https://example.org}"))
+}

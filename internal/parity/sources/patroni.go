@@ -23,7 +23,7 @@ var clusterWide = []string{
 // patroni reads patroni.yml or Spilo's configuration, and reports whether it is one.
 func (t *target) patroni(f file) bool {
 	var document yaml.Node
-	if err := yaml.Unmarshal([]byte(f.text), &document); err != nil {
+	if err := yamltree.Unmarshal([]byte(f.text), &document); err != nil {
 		t.Miss(f.source, "this is not YAML: "+strings.TrimPrefix(err.Error(), "yaml: "))
 		return false
 	}
@@ -129,7 +129,7 @@ func (w workload) cluster() string {
 	}
 	for _, f := range w.files {
 		var document yaml.Node
-		if strings.Contains(f.text, "scope:") && yaml.Unmarshal([]byte(f.text), &document) == nil {
+		if strings.Contains(f.text, "scope:") && yamltree.Unmarshal([]byte(f.text), &document) == nil {
 			if scope := yamltree.Text(yamltree.Get(&document, "scope")); scope != "" {
 				return scope
 			}

@@ -13,7 +13,9 @@ import (
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // kustomize reads the objects that a kustomization renders. Files that are not here and entries on other machines are
@@ -53,7 +55,7 @@ func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) 
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("read %s: %w", source, err)
 	}
-	defer func() { _ = os.RemoveAll(filepath.Dir(rendered)) }()
+	defer func() { _ = confined.RemoveAll(filepath.Dir(rendered)) }()
 	args := []string{"template"}
 	values := l.valueFiles(chart)
 	for _, file := range values {
@@ -81,7 +83,7 @@ func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) 
 // withoutDependencies copies a chart without the charts that it needs and that are not there: helm would render
 // nothing.
 func withoutDependencies(chart string) (folder string, missing []string, err error) {
-	work, err := os.MkdirTemp("", "pawskind-chart-")
+	work, err := confined.MkdirTemp("", "pawskind-chart-")
 	if err != nil {
 		return "", nil, err
 	}
@@ -95,7 +97,7 @@ func withoutDependencies(chart string) (folder string, missing []string, err err
 		return folder, nil, err
 	}
 	description := map[string]any{}
-	if err := yaml.Unmarshal(content, &description); err != nil {
+	if err := yamltree.Unmarshal(content, &description); err != nil {
 		return folder, nil, err
 	}
 	var present []any
@@ -103,7 +105,7 @@ func withoutDependencies(chart string) (folder string, missing []string, err err
 	for _, d := range dependencies {
 		fields, _ := d.(map[string]any)
 		name := fmt.Sprint(fields["name"])
-		if found, _ := filepath.Glob(filepath.Join(chart, "charts", name+"*")); len(found) > 0 {
+		if found, _ := confined.Glob(chart, "charts", name+"*"); len(found) > 0 {
 			present = append(present, d)
 		} else {
 			missing = append(missing, name)
@@ -113,14 +115,14 @@ func withoutDependencies(chart string) (folder string, missing []string, err err
 		return folder, nil, nil
 	}
 	description["dependencies"] = present
-	_ = os.Remove(filepath.Join(folder, "Chart.lock"))
+	_ = confined.Remove(filepath.Join(folder, "Chart.lock"))
 	if content, err = yaml.Marshal(description); err != nil {
 		return folder, nil, err
 	}
-	if err := os.Remove(file); err != nil { // a link could lead to another project
+	if err := confined.Remove(file); err != nil { // a link could lead to another project
 		return folder, nil, err
 	}
-	return folder, missing, os.WriteFile(file, content, 0o644)
+	return folder, missing, confined.WriteFile(file, content, 0o644)
 }
 
 // valueFiles returns the values of the target, such as values-staging.yaml or environments/staging.yaml, in the chart
@@ -146,7 +148,7 @@ func valuesIn(chart, name string) []string {
 		name + ".values.y*ml", name + ".y*ml", "values/" + name + ".y*ml", "values/values-" + name + ".y*ml",
 		"environments/" + name + ".y*ml", "envs/" + name + ".y*ml", "env/" + name + ".y*ml", name + "/values.y*ml",
 	} {
-		files, _ := filepath.Glob(filepath.Join(chart, pattern))
+		files, _ := confined.Glob(chart, pattern)
 		found = append(found, files...)
 	}
 	return found

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 	"github.com/paws360/pawskind/internal/parity/ansible"
 	"github.com/paws360/pawskind/internal/parity/jinja"
@@ -45,7 +46,7 @@ var templateFolder = regexp.MustCompile(`/roles/([^/]+)/templates/`)
 func templatesOf(root, component string) []string {
 	var found []string
 	for _, pattern := range []string{"roles/*/templates/*.j2", "roles/*/templates/*/*.j2", "templates/*.j2"} {
-		files, _ := filepath.Glob(filepath.Join(root, pattern))
+		files, _ := confined.Glob(root, pattern)
 		for _, path := range files {
 			if info, err := os.Stat(path); err == nil && info.Size() < maxConfigFile && templateOf(path) == component {
 				found = append(found, path)

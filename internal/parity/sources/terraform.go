@@ -15,6 +15,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/parity"
 )
 
@@ -55,13 +56,13 @@ func (l location) terraform(folder string) (parity.Facts, error) {
 // read reads a module with the inputs that another module passes.
 func (m *module) read(inputs map[string]cty.Value) {
 	m.values, m.sources, m.broken = map[string]cty.Value{}, map[string]string{}, map[string]bool{}
-	files, _ := filepath.Glob(filepath.Join(m.folder, "*.tf"))
+	files, _ := confined.Glob(m.folder, "*.tf")
 	for _, file := range files {
 		if body, ok := m.parse(file).(*hclsyntax.Body); ok {
 			m.bodies = append(m.bodies, body)
 		}
 	}
-	if generated, _ := filepath.Glob(filepath.Join(m.folder, "*.tf.json")); len(generated) > 0 {
+	if generated, _ := confined.Glob(m.folder, "*.tf.json"); len(generated) > 0 {
 		m.target.Miss(relative(m.root, generated[0]), "Terraform's JSON files are not read")
 	}
 	inCloud := m.depth == 0 && m.usesCloud()
@@ -92,6 +93,9 @@ func (m *module) read(inputs map[string]cty.Value) {
 // parse reads a file as far as possible. Old versions of Terraform accepted lines that are errors now.
 func (m *module) parse(name string) hcl.Body {
 	content, err := readFile(name)
+	if err == nil {
+		err = checkNesting(content)
+	}
 	if err != nil {
 		m.target.Miss(relative(m.root, name), err.Error())
 		return nil
@@ -178,10 +182,10 @@ func (m *module) readVariableFiles() {
 	}
 	var files []string
 	for _, pattern := range []string{"terraform.tfvars", "terraform.tfvars.json"} {
-		found, _ := filepath.Glob(filepath.Join(m.folder, pattern))
+		found, _ := confined.Glob(m.folder, pattern)
 		files = append(files, found...)
 	}
-	automatic, _ := filepath.Glob(filepath.Join(m.folder, "*.auto.tfvars*"))
+	automatic, _ := confined.Glob(m.folder, "*.auto.tfvars*")
 	for _, file := range slices.Concat(files, slices.Sorted(slices.Values(automatic)), own) {
 		for name, attribute := range m.attributesOf(file) {
 			m.use(name, attribute)
@@ -223,7 +227,7 @@ var variableFile = regexp.MustCompile(`\.tfvars(\.json)?$`)
 func (m *module) variableFiles() []string {
 	var list []string
 	for _, pattern := range []string{"*.tfvars*", "*/*.tfvars*", "*/*/*.tfvars*"} {
-		found, _ := filepath.Glob(filepath.Join(m.folder, pattern))
+		found, _ := confined.Glob(m.folder, pattern)
 		for _, file := range found {
 			base := filepath.Base(file)
 			isRead := strings.Contains(base, ".auto.tfvars") ||

@@ -2,8 +2,9 @@ package sources
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // deployment are the files that say how a project is deployed.
@@ -17,7 +18,7 @@ var deployment = []string{
 func (l location) deployedWith(pattern *regexp.Regexp) []string {
 	var found []string
 	for _, glob := range deployment {
-		files, _ := filepath.Glob(filepath.Join(l.root, glob))
+		files, _ := confined.Glob(l.root, glob)
 		for _, name := range files {
 			if info, err := os.Stat(name); err != nil || info.Size() > maxConfigFile {
 				continue

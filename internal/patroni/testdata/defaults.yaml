@@ -327,6 +327,8 @@ spec:
           value: verify-full
         - name: PATRONI_REWIND_SSLROOTCERT
           value: /etc/pawskind/tls/postgres-client-tls/ca.crt
+        - name: ANY_STANDBY
+          value: '"any member","patroni-1","patroni-2","patroni-3","patroni-4","patroni-5","patroni-6","patroni-7","patroni-8","patroni-9"'
         - name: APP_DATABASE
           value: paws360
         - name: APP_USER
@@ -351,7 +353,7 @@ spec:
         readinessProbe:
           failureThreshold: 2
           httpGet:
-            path: /readiness
+            path: /health
             port: 8008
             scheme: HTTPS
           periodSeconds: 5
@@ -372,7 +374,7 @@ spec:
         startupProbe:
           failureThreshold: 3600
           httpGet:
-            path: /readiness
+            path: /health
             port: 8008
             scheme: HTTPS
           periodSeconds: 1

@@ -2,11 +2,11 @@ package renew
 
 import (
 	"context"
-	"os"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/pods"
@@ -33,15 +33,15 @@ func writeCA(config *project.Config, content string) error {
 		return err
 	}
 	file := config.CAFile()
-	if old, err := os.ReadFile(file); err == nil && string(old) == content {
+	if old, err := confined.ReadFile(file); err == nil && string(old) == content {
 		return nil
 	}
 	fresh := file + ".new"
-	_ = os.Remove(fresh) // a repository can contain a symlink
-	if err := os.WriteFile(fresh, []byte(content), 0o644); err != nil {
+	_ = confined.Remove(fresh) // a repository can contain a symlink
+	if err := confined.WriteFile(fresh, []byte(content), 0o644); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", fresh).Because(err)
 	}
-	if err := os.Rename(fresh, file); err != nil {
+	if err := confined.Rename(fresh, file); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 	}
 	return nil

@@ -3,7 +3,6 @@ package compose
 import (
 	"cmp"
 	"net/url"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -56,7 +56,7 @@ func (r *reader) postgres() *project.Database {
 	m := r.replaced[postgres][0]
 	first, login := m.ServiceConfig, r.login(m)
 	d.User, d.Password, d.Name = login.User, login.Password, login.Name
-	d.InitScripts, d.InitFiles = r.initScripts(first)
+	r.addInitScripts(d, first)
 	d.Env, d.Trust = r.environment(first), r.setting(first, "POSTGRES_HOST_AUTH_METHOD") == "trust"
 	// Older images let everybody in then, and newer ones do not start.
 	if d.Password == "" && !m.elects() && !isProvided(first) {
@@ -81,13 +81,15 @@ func (r *reader) postgres() *project.Database {
 	return d
 }
 
+// english is the locale of the official image.
+const english = "en_US.UTF-8"
+
 // localeOption matches the option of initdb that says how texts are sorted.
 var localeOption = regexp.MustCompile(`--(?:locale|lc-collate|icu-locale|builtin-locale)[= ]['"]?([^'" ]+)`)
 
 // locale returns how a server sorts texts: by default as in US English if its image is based on Debian, and by the
 // numbers of the characters on Alpine.
 func (r *reader) locale(s types.ServiceConfig) string {
-	const english = "en_US.UTF-8"
 	if strings.Contains(BaseImage(s), "alpine") {
 		return ""
 	}
@@ -157,18 +159,8 @@ func (r *reader) setting(s types.ServiceConfig, names ...string) string {
 		if file == nil {
 			continue
 		}
-		for _, mounted := range s.Secrets {
-			if secretTarget(mounted) == *file {
-				value, _ := r.content(types.FileObjectConfig(r.project.Secrets[mounted.Source]))
-				return strings.TrimRight(string(value), "\r\n")
-			}
-		}
-		if source := mountedAt(s, *file); source != "" {
-			value, err := os.ReadFile(source)
-			if err != nil {
-				r.note(r.lines.find(s.Name, "environment", name+"_FILE"), "%s of %s cannot be read", r.relative(source), s.Name)
-			}
-			return strings.TrimRight(string(value), "\r\n")
+		if value, found := r.fileIn(s, *file); found {
+			return value
 		}
 	}
 	return ""
@@ -248,4 +240,23 @@ func majorVersion(image string) string {
 		}
 	}
 	return ""
+}
+
+// fileIn returns the text of a secret or a mounted file of a service, without the line end.
+func (r *reader) fileIn(s types.ServiceConfig, path string) (text string, found bool) {
+	for _, mounted := range s.Secrets {
+		if secretTarget(mounted) == path {
+			value, _ := r.content(types.FileObjectConfig(r.project.Secrets[mounted.Source]))
+			return strings.TrimRight(string(value), "\r\n"), true
+		}
+	}
+	source := mountedAt(s, path)
+	if path == "" || source == "" {
+		return "", false
+	}
+	value, err := confined.ReadFile(source)
+	if err != nil {
+		r.note(r.lines.find(s.Name, "volumes", path), "%s of %s cannot be read", r.relative(source), s.Name)
+	}
+	return strings.TrimRight(string(value), "\r\n"), true
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -67,7 +68,7 @@ func readFile(name string, size int64) ([]byte, error) {
 	if size > maxBytes {
 		return nil, errTooLarge
 	}
-	return os.ReadFile(name)
+	return confined.ReadFile(name)
 }
 
 // secretTarget returns where a secret is in the container.
@@ -91,13 +92,18 @@ func configTarget(config types.ServiceConfigObjConfig) string {
 
 // content returns the content of a secret or a config of the Compose file.
 func (r *reader) content(object types.FileObjectConfig) ([]byte, error) {
-	switch {
-	case object.Content != "":
-		return []byte(object.Content), nil
-	case object.Environment != "":
-		return []byte(r.project.Environment[object.Environment]), nil
+	if object.Content != "" || object.Environment != "" {
+		return r.inline(object), nil
 	}
-	return os.ReadFile(object.File)
+	return confined.ReadFile(object.File)
+}
+
+// inline returns the content of a secret or a config that has no file.
+func (r *reader) inline(object types.FileObjectConfig) []byte {
+	if object.Content != "" {
+		return []byte(object.Content)
+	}
+	return []byte(r.project.Environment[object.Environment])
 }
 
 func oneFile(target string, content []byte, executable bool) project.Mount {

@@ -3,7 +3,6 @@ package compose
 import (
 	"cmp"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -22,7 +22,7 @@ const OverrideHeader = "# Written by 'pawskind up --databases-only'."
 
 // isOverride reports whether a Compose file is that one. The databases are described in the others.
 func isOverride(file string) bool {
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	return err == nil && strings.HasPrefix(string(content), OverrideHeader)
 }
 

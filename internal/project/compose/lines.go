@@ -2,13 +2,13 @@ package compose
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -33,12 +33,12 @@ type document struct {
 func readLines(root string, files []string) (lines, error) {
 	l := lines{folder: filepath.Dir(files[0])}
 	for _, file := range files {
-		text, err := os.ReadFile(file)
+		text, err := confined.ReadFile(file)
 		if err != nil {
 			return l, err
 		}
 		var node yaml.Node
-		if err := yaml.Unmarshal(text, &node); err != nil {
+		if err := yamltree.Unmarshal(text, &node); err != nil {
 			return l, fmt.Errorf("%s: %w", filepath.Base(file), err)
 		}
 		if root := yamltree.Content(&node); root.Kind != yaml.MappingNode {

@@ -186,9 +186,9 @@ var (
 	sentinelPort = regexp.MustCompile(`(?m)(?:^\s*|--|["'])port\s+["']?(2\d{4})`)
 )
 
-// port returns the port at which a server or a Sentinel listens.
-func (m *member) port() int {
-	port := listensOn(m.kind, m.ServiceConfig)
+// portOf returns the port at which a server or a Sentinel listens.
+func (r *reader) portOf(m *member) int {
+	port := r.listensOn(m.kind, m.ServiceConfig)
 	switch {
 	case m.part == sentinel:
 		port = cmp.Or(lastMatch(redisPort, m.command), lastMatch(redisPort, m.text),

@@ -2,12 +2,13 @@ package compose
 
 import (
 	"cmp"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // extensions are images with more than the environment's databases.
@@ -40,8 +41,8 @@ func (r *reader) ownReason(m *member, handMade bool) string {
 		return "it needs Citus"
 	case m.kind == postgres && !providedLibraries(libraries):
 		return "it loads " + libraries
-	case listensOn(m.kind, s) != "" && !handMade:
-		return "it listens on port " + listensOn(m.kind, s)
+	case r.listensOn(m.kind, s) != "" && !handMade:
+		return "it listens on port " + r.listensOn(m.kind, s)
 	case m.kind == postgres && m.part == leader:
 		return r.scriptReason(m)
 	}
@@ -59,7 +60,7 @@ func (r *reader) scriptReason(m *member) string {
 		return "its init scripts read " + folder
 	}
 	script, _ := m.bootstrapScript()
-	files, _ := r.initScripts(m.ServiceConfig)
+	files := r.initScripts(m.ServiceConfig)
 	for _, file := range append(files, script.source) {
 		text := m.substitute(smallFile(file))
 		for _, role := range ownRoles {
@@ -72,14 +73,14 @@ func (r *reader) scriptReason(m *member) string {
 }
 
 // listensOn returns the port of a database if it is not the usual one.
-func listensOn(kind string, s types.ServiceConfig) string {
+func (r *reader) listensOn(kind string, s types.ServiceConfig) string {
 	port, usual := "", ""
 	switch kind {
 	case postgres:
 		parameters, _ := postgresOptions(s)
 		port, usual = cmp.Or(parameters[portParameter], s.Environment.ToMapping()["PGPORT"]), "5432"
 	case redis:
-		port, usual = redisSettings(s, redisWords(s))["port"], "6379"
+		port, usual = redisSettings(s, r.redisWords(s))["port"], "6379"
 	}
 	if port == usual {
 		return ""
@@ -90,13 +91,13 @@ func listensOn(kind string, s types.ServiceConfig) string {
 // readByScripts returns a mounted folder that a server's init scripts read. The environment's PostgreSQL has only the
 // scripts.
 func (r *reader) readByScripts(s types.ServiceConfig) string {
-	scripts, _ := r.initScripts(s)
+	scripts := r.initScripts(s)
 	for _, v := range s.Volumes {
 		if v.Type != types.VolumeTypeBind || inInitFolder(v.Target) || strings.HasPrefix(v.Target, "/var/lib/postgresql") {
 			continue
 		}
 		for _, file := range scripts {
-			if content, err := os.ReadFile(file); err == nil && strings.Contains(string(content), v.Target) {
+			if content, err := confined.ReadFile(file); err == nil && strings.Contains(string(content), v.Target) {
 				return v.Target
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // patroniConfig is the part of patroni.yml that matters to apps.
@@ -77,7 +78,7 @@ func (m *member) readPatroni() *patroniConfig {
 	for _, text := range append(texts, m.read("patroni.yml"), m.read("patroni.yaml")) {
 		var document yaml.Node
 		text = unfilled.ReplaceAllString(text, "__unknown__")
-		if patroniSection.MatchString(text) && yaml.Unmarshal([]byte(text), &document) == nil {
+		if patroniSection.MatchString(text) && yamltree.Unmarshal([]byte(text), &document) == nil {
 			config := &patroniConfig{}
 			_ = document.Decode(config) // a value of another type leaves the others intact
 			return config
@@ -150,6 +151,7 @@ func (r *reader) addPatroni(d *project.Database, m *member) {
 	case script.source != "": // Patroni runs only this one, which can run the others
 		target := path.Join(initFolder, strings.TrimSuffix(path.Base(name), ".sh")+".sh")
 		d.InitScripts = []string{script.source}
+		d.Env["PGDATABASE"] = d.Name // Patroni names it in an argument
 		d.InitFiles = slices.Insert(d.InitFiles, 0, project.Volume{Source: script.source, Target: target})
 		m.moveFiles(d, script)
 	case name != "":
@@ -215,7 +217,7 @@ var replicationParameter = regexp.MustCompile(
 	`^(wal_|hot_standby|max_wal_senders|max_replication_slots|unix_socket_|listen_addresses|port$|password_encryption)`)
 
 // validRole matches the names that the environment's users can have.
-var validRole = regexp.MustCompile(`^[A-Za-z_][\w-]{0,62}$`)
+var validRole = regexp.MustCompile(`^[A-Za-z_][\w.-]{0,62}$`)
 
 // bootstrapUsers returns the users that Patroni creates, except those that its script creates before.
 func (r *reader) bootstrapUsers(m *member) (list []project.Login) {

@@ -18,8 +18,10 @@ import (
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // Read reads a Compose file. A relative name starts at root. Its override file, .env and the COMPOSE_ variables have
@@ -36,9 +38,13 @@ func Read(ctx context.Context, root, file string, databases Databases) (project.
 		}
 	}
 	if databases.Joined != "" {
-		return r.joined(), nil
+		stack := r.joined()
+		r.addReads(&stack, stack.Replaced)
+		return stack, nil
 	}
-	return r.stack(), nil
+	stack := r.stack()
+	r.addReads(&stack, r.names())
+	return stack, nil
 }
 
 // Project is a loaded Compose file, which knows the lines of its keys.
@@ -100,6 +106,9 @@ func load(ctx context.Context, root, file, name string, incomplete bool) (*Proje
 		return file != location && (isEmpty(file) || isOverride(file))
 	})
 	lines, err := readLines(root, options.ConfigPaths)
+	if err == nil {
+		err = lines.checkNamedFiles()
+	}
 	if err != nil {
 		return nil, unreadable(file, err)
 	}
@@ -126,15 +135,18 @@ func load(ctx context.Context, root, file, name string, incomplete bool) (*Proje
 
 // isEmpty reports whether a Compose file has no content besides comments.
 func isEmpty(file string) bool {
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	var node yaml.Node
-	return err == nil && yaml.Unmarshal(content, &node) == nil && node.Kind == 0
+	return err == nil && yamltree.Unmarshal(content, &node) == nil && node.Kind == 0
 }
 
 // projectOptions finds the files and variables that belong to a Compose file. Without a name, the project has its usual
 // one.
 func projectOptions(file, name string) (*cli.ProjectOptions, error) {
 	if _, err := os.Stat(file); err != nil {
+		return nil, err
+	}
+	if err := checkReadable(filepath.Join(filepath.Dir(file), ".env")); err != nil {
 		return nil, err
 	}
 	options, err := cli.NewProjectOptions(

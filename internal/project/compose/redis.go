@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
-	"github.com/kballard/go-shellquote"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -28,7 +28,7 @@ func (r *reader) redis() *project.Database {
 		if m.part == sentinel {
 			continue
 		}
-		s, words := m.ServiceConfig, redisWords(m.ServiceConfig)
+		s, words := m.ServiceConfig, r.redisWords(m.ServiceConfig)
 		for _, word := range words {
 			written := strings.Contains(m.text, "> "+word) // by the command itself
 			if _, err := os.Stat(settingsFile(s, word)); strings.HasSuffix(word, ".conf") && err != nil && !written {
@@ -38,7 +38,9 @@ func (r *reader) redis() *project.Database {
 		}
 		settings := redisSettings(s, words)
 		for name, pattern := range scriptedSettings {
-			if value := lastMatch(pattern, m.text); value != "" && (settings[name] == "" || isPlaceholder(settings[name])) {
+			value, inCommand := lastMatch(pattern, m.text), slices.Contains(words, "--"+name)
+			if value != "" && !strings.HasPrefix(value, "$(") &&
+				(settings[name] == "" || isPlaceholder(settings[name]) && !inCommand) {
 				settings[name] = value
 			}
 		}
@@ -165,36 +167,13 @@ func usesSpringSession(s types.ServiceConfig) bool {
 		return false
 	}
 	return slices.ContainsFunc([]string{"pom.xml", "build.gradle", "build.gradle.kts"}, func(name string) bool {
-		text, _ := os.ReadFile(filepath.Join(s.Build.Context, name))
+		text, _ := confined.ReadFile(filepath.Join(s.Build.Context, name))
 		return bytes.Contains(text, []byte("spring-session-data-redis"))
 	})
 }
 
 // requirePass is the setting of Redis with the password of clients that send no user name.
 const requirePass = "requirepass"
-
-// redisWords returns the words of a command, also of one that a shell runs.
-func redisWords(s types.ServiceConfig) []string {
-	env := s.Environment.ToMapping()
-	var words []string
-	command := slices.Concat(s.Entrypoint, s.Command)
-	if len(command) == 0 && s.Build != nil {
-		stage, _ := buildStage(s.Build)
-		command = []string{strings.NewReplacer("[", " ", "]", " ", ",", " ").Replace(stage.Command)}
-	}
-	for _, word := range command {
-		split := []string{word}
-		if strings.Contains(word, " ") {
-			if found, err := shellquote.Split(word); err == nil {
-				split = found // the script of sh -c
-			}
-		}
-		for _, one := range split {
-			words = append(words, os.Expand(one, func(name string) string { return env[name] }))
-		}
-	}
-	return words
-}
 
 // redisSettings returns the settings of a Redis server: those of its file, and the options that override them.
 func redisSettings(s types.ServiceConfig, words []string) map[string]string {
@@ -203,7 +182,7 @@ func redisSettings(s types.ServiceConfig, words []string) map[string]string {
 		if !strings.HasSuffix(word, ".conf") {
 			continue
 		}
-		content, _ := os.ReadFile(settingsFile(s, word))
+		content, _ := confined.ReadFile(settingsFile(s, word))
 		for line := range strings.Lines(string(content)) {
 			name, value, found := strings.Cut(strings.TrimSpace(line), " ")
 			// Most files repeat all defaults, so that only these are worth a note.

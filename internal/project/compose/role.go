@@ -1,7 +1,6 @@
 package compose
 
 import (
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project/dockerfile"
 )
 
@@ -110,7 +110,7 @@ func dockerfileText(b *types.BuildConfig) string {
 	if b.DockerfileInline != "" {
 		return b.DockerfileInline
 	}
-	content, _ := os.ReadFile(dockerfilePath(b))
+	content, _ := confined.ReadFile(dockerfilePath(b))
 	return string(content)
 }
 

@@ -77,9 +77,9 @@ func (r *reader) portsOf(m *member) (ports []project.RoutePort) {
 			add(l.port, to)
 		}
 	case sentinel:
-		add(m.port(), to)
+		add(r.portOf(m), to)
 	default:
-		add(m.port(), to)
+		add(r.portOf(m), to)
 		add(usualPorts[m.kind], to)
 		if m.watches && !slices.ContainsFunc(r.members, func(other *member) bool { return other.part == sentinel }) {
 			port, _ := strconv.Atoi(lastMatch(sentinelPort, m.text))

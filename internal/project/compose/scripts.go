@@ -10,6 +10,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 )
 
@@ -19,8 +20,8 @@ const initFolder = "/docker-entrypoint-initdb.d"
 // script is a file of initFolder.
 type script struct{ name, source string }
 
-// initScripts returns the scripts of a server in the order in which the official image runs them.
-func (r *reader) initScripts(s types.ServiceConfig) ([]string, []project.Volume) {
+// addInitScripts gives a database the scripts of its server, in the order in which the official image runs them.
+func (r *reader) addInitScripts(d *project.Database, s types.ServiceConfig) {
 	var scripts []script
 	var mounts []project.Volume
 	for _, v := range s.Volumes {
@@ -35,18 +36,30 @@ func (r *reader) initScripts(s types.ServiceConfig) ([]string, []project.Volume)
 		mounts = append(mounts, project.Volume{Target: v.Target, Source: v.Source})
 	}
 	for _, c := range s.Configs {
-		if file := r.project.Configs[c.Source].File; file != "" && inInitFolder(c.Target) {
-			scripts = append(scripts, scriptsAt(c.Target, file)...)
-			mounts = append(mounts, project.Volume{Target: c.Target, Source: file})
+		object, target := types.FileObjectConfig(r.project.Configs[c.Source]), path.Clean(c.Target)
+		switch {
+		case !inInitFolder(target):
+		case object.File != "":
+			scripts = append(scripts, scriptsAt(target, object.File)...)
+			mounts = append(mounts, project.Volume{Target: target, Source: object.File})
+		case isScript(path.Base(target)):
+			if d.InlineScripts == nil {
+				d.InlineScripts = map[string][]byte{}
+			}
+			d.InlineScripts[target] = r.inline(object)
+			scripts = append(scripts, script{path.Base(target), target})
 		}
 	}
-	if s.Build != nil {
+	if mounted := len(mounts); s.Build != nil { // a mount covers what the image has there
 		stage, _ := buildStage(s.Build)
 		for _, c := range stage.Copies {
 			for _, source := range c.Sources {
-				files, _ := filepath.Glob(filepath.Join(s.Build.Context, source))
+				files, _ := confined.Glob(s.Build.Context, source)
 				for _, file := range files {
-					if inInitFolder(c.Target) {
+					covered := slices.ContainsFunc(mounts[:mounted], func(v project.Volume) bool {
+						return project.Within(v.Target, targetOf(c.Target, file))
+					})
+					if inInitFolder(c.Target) && !covered {
 						scripts = append(scripts, scriptsAt(c.Target, file)...)
 						mounts = append(mounts, project.Volume{Target: targetOf(c.Target, file), Source: file})
 					}
@@ -54,12 +67,22 @@ func (r *reader) initScripts(s types.ServiceConfig) ([]string, []project.Volume)
 			}
 		}
 	}
-	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(a.name, b.name) })
-	var files []string
-	for _, script := range scripts {
-		files = append(files, script.source)
+	order := strings.Clone
+	if !strings.Contains(BaseImage(s), "alpine") { // its C library compares bytes
+		d.InitLocale, order = english, strings.ToLower
 	}
-	return files, mounts
+	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(order(a.name), order(b.name)) })
+	for _, script := range scripts {
+		d.InitScripts = append(d.InitScripts, script.source)
+	}
+	d.InitFiles = mounts
+}
+
+// initScripts returns the scripts of a server.
+func (r *reader) initScripts(s types.ServiceConfig) []string {
+	var d project.Database
+	r.addInitScripts(&d, s)
+	return d.InitScripts
 }
 
 // targetOf returns where COPY puts a file: below the target if that is a folder.
@@ -100,6 +123,9 @@ func scriptsAt(target, source string) []script {
 }
 
 func isScript(name string) bool {
+	if strings.HasPrefix(name, ".") { // such as the ._ files of macOS
+		return false
+	}
 	return slices.ContainsFunc([]string{".sql", ".sql.gz", ".sql.xz", ".sql.zst", ".sh"}, func(suffix string) bool {
 		return strings.HasSuffix(name, suffix)
 	})

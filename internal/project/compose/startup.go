@@ -11,6 +11,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/project/dockerfile"
 )
@@ -96,7 +97,7 @@ func (r *reader) placedFiles(s types.ServiceConfig, stage dockerfile.Stage, cont
 	}
 	for _, c := range stage.Copies {
 		for _, source := range c.Sources {
-			files, _ := filepath.Glob(filepath.Join(context, source))
+			files, _ := confined.Glob(context, source)
 			for _, file := range files { // without a slash, the target is the file itself or its folder
 				if isFolder(file) || !strings.HasSuffix(c.Target, "/") {
 					list = append(list, placed{target: path.Clean(c.Target), source: file})
@@ -169,7 +170,7 @@ func smallFile(name string) string {
 	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() || info.Size() > maxFileBytes {
 		return ""
 	}
-	content, _ := os.ReadFile(name)
+	content, _ := confined.ReadFile(name)
 	if slices.Contains(content, 0) {
 		return ""
 	}

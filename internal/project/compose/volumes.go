@@ -15,11 +15,24 @@ import (
 )
 
 // hostFolders belong to the developer's system. A service that mounts them watches the machine, not the application.
-var hostFolders = []string{"/", "/proc", "/sys", "/dev", "/run", "/var/run", "/var/lib/docker", "/var/lib/containers"}
+var hostFolders = []string{
+	"/proc", "/sys", "/dev", "/run", "/var/run", "/private/var/run", "/var/lib/docker", "/var/lib/containers",
+}
+
+// isHostFolder reports whether a path is one of hostFolders, is in one or contains one. Disks and memory that are
+// mounted there hold ordinary files.
+func isHostFolder(path string) bool {
+	ordinary := slices.ContainsFunc([]string{"/run/media", "/run/desktop/mnt", "/dev/shm"}, func(folder string) bool {
+		return project.Within(folder, path)
+	})
+	return !ordinary && slices.ContainsFunc(hostFolders, func(folder string) bool {
+		return project.Within(folder, path) || project.Within(path, folder)
+	})
+}
 
 // volumes returns the volumes and mounts of a service. Files outside of the project are among its files, because only
 // folders can be mounted into the nodes.
-func (r *reader) volumes(s types.ServiceConfig) []project.Volume {
+func (r *reader) volumes(s types.ServiceConfig, visited ...string) []project.Volume {
 	var list []project.Volume
 	for _, v := range s.Volumes {
 		volume := project.Volume{Target: v.Target, ReadOnly: v.ReadOnly}
@@ -30,7 +43,9 @@ func (r *reader) volumes(s types.ServiceConfig) []project.Volume {
 				continue
 			}
 		case types.VolumeTypeVolume:
-			r.named(&volume, v, at)
+			if !r.named(&volume, v, at, s.Name) {
+				continue
+			}
 		case types.VolumeTypeTmpfs:
 			volume.Memory = true
 			if v.Tmpfs != nil {
@@ -44,8 +59,8 @@ func (r *reader) volumes(s types.ServiceConfig) []project.Volume {
 	}
 	for _, from := range s.VolumesFrom {
 		service, mode, _ := strings.Cut(strings.TrimPrefix(from, types.ContainerPrefix), ":")
-		if other, found := r.project.Services[service]; found && service != s.Name {
-			for _, v := range r.volumes(other) {
+		if other, found := r.project.Services[service]; found && service != s.Name && !slices.Contains(visited, service) {
+			for _, v := range r.volumes(other, append(visited, s.Name)...) {
 				v.ReadOnly = v.ReadOnly || mode == "ro"
 				list = append(list, v)
 			}
@@ -63,17 +78,14 @@ func (r *reader) volumes(s types.ServiceConfig) []project.Volume {
 
 // bind fills in a folder or file of this machine. It returns false if the service does not get it.
 func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at place, service string) bool {
-	source := v.Source
-	if resolved, err := filepath.EvalSymlinks(source); err == nil {
-		source = resolved
-	}
+	source := project.Resolve(v.Source)
 	info, err := os.Stat(source)
 	switch {
 	case strings.HasSuffix(v.Source, ".sock") || err == nil && info.Mode()&os.ModeSocket != 0:
 		r.note(at, "%s runs without %s: programs in the cluster cannot control this machine%s", service, v.Source,
 			routesByLabel(r.project.Services[service].Image))
 		return false
-	case slices.Contains(hostFolders, filepath.Clean(v.Source)):
+	case !project.Within(r.real, source) && (isHostFolder(v.Source) || isHostFolder(source)):
 		r.note(at, "%s runs without %s of this machine", service, v.Source)
 		return false
 	case err == nil && !info.IsDir() && !project.Within(r.real, source), err != nil && isTimeZone(v.Source):
@@ -99,20 +111,26 @@ func isTimeZone(source string) bool {
 	return source == "/etc/localtime" || source == "/etc/timezone" || strings.HasPrefix(source, "/usr/share/zoneinfo")
 }
 
-// named fills in a volume that the Compose file names, or one without a name.
-func (r *reader) named(volume *project.Volume, v types.ServiceVolumeConfig, at place) {
+// named fills in a volume that the Compose file names, or one without a name. It returns false if the service does not
+// get it.
+func (r *reader) named(volume *project.Volume, v types.ServiceVolumeConfig, at place, service string) bool {
 	if v.Volume != nil {
 		volume.SubPath, volume.Empty = v.Volume.Subpath, v.Volume.NoCopy
+	}
+	if v.Source == "." || v.Source == ".." || volume.SubPath != "" && !filepath.IsLocal(volume.SubPath) {
+		r.note(at, "%s runs without the volume at %s: its name or its subpath leads out of it", service, v.Target)
+		return false
 	}
 	config := r.project.Volumes[v.Source]
 	switch device := config.DriverOpts["device"]; {
 	case filepath.IsAbs(device) && strings.Contains(config.DriverOpts["o"], "bind"):
-		volume.Source = device
-		return
+		v.Source = device
+		return r.bind(volume, v, at, service)
 	case device != "" && config.DriverOpts["type"] != "tmpfs", config.Driver != "" && config.Driver != "local":
 		r.note(at, "The volume %s is a folder on this machine, not the storage that its driver offers", v.Source)
 	}
 	volume.Name = v.Source
+	return true
 }
 
 // fileMounts returns the secrets and configs that are files of the project. They are mounted, so that edits are seen.
@@ -120,7 +138,7 @@ func (r *reader) fileMounts(s types.ServiceConfig) []project.Volume {
 	var list []project.Volume
 	add := func(object types.FileObjectConfig, target string) {
 		if r.inProject(object.File) {
-			list = append(list, project.Volume{Target: target, Source: object.File, ReadOnly: true})
+			list = append(list, project.Volume{Target: target, Source: project.Resolve(object.File), ReadOnly: true})
 		}
 	}
 	for _, secret := range s.Secrets {

@@ -8,7 +8,8 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/cli"
-	"go.yaml.in/yaml/v3"
+
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 var (
@@ -70,7 +71,7 @@ func composeServices(content string) (services, built int) {
 		Services map[string]map[string]any `yaml:"services"`
 		Include  []any                     `yaml:"include"`
 	}
-	if err := yaml.Unmarshal([]byte(content), &file); err != nil {
+	if err := yamltree.Unmarshal([]byte(content), &file); err != nil {
 		return -1, 0
 	}
 	for _, service := range file.Services {

@@ -2,11 +2,11 @@ package detect
 
 import (
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/project/dockerfile"
 	"github.com/paws360/pawskind/internal/project/serve"
@@ -110,7 +110,7 @@ func (t *tree) hasAll(folder string, sources []string) bool {
 			whole = true
 			continue
 		}
-		found, _ := filepath.Glob(filepath.Join(t.root, folder, source))
+		found, _ := confined.Glob(t.root, folder, source)
 		hasSources = hasSources || len(found) > 0
 		// package-lock.json* can be missing, and a variable is not known.
 		missing = missing || len(found) == 0 && !strings.ContainsAny(source, "*$")
@@ -125,7 +125,7 @@ func (t *tree) hasSources(folder string) bool {
 		"go.mod", "Gemfile", "composer.json", "Cargo.toml", "mix.exs", "*.csproj", "src", "app", "index.html", "main.py",
 		"app.py",
 	} {
-		if found, _ := filepath.Glob(filepath.Join(t.root, folder, pattern)); len(found) > 0 {
+		if found, _ := confined.Glob(t.root, folder, pattern); len(found) > 0 {
 			return true
 		}
 	}

@@ -1,14 +1,14 @@
 package detect
 
 import (
-	"errors"
-	"io"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // place is a line of a file of the repository.
@@ -100,11 +100,8 @@ func parseYAML(file, content string) []document {
 	decoder := yaml.NewDecoder(strings.NewReader(content))
 	for {
 		var node yaml.Node
-		if err := decoder.Decode(&node); err != nil {
-			if !errors.Is(err, io.EOF) {
-				return documents // the rest cannot be read
-			}
-			return documents
+		if decoder.Decode(&node) != nil || yamltree.Check(&node) != nil {
+			return documents // the end, or the rest cannot be read
 		}
 		d := document{settings: map[string]setting{}}
 		flatten(file, "", &node, d.settings)

@@ -14,6 +14,8 @@ import (
 
 	"github.com/go-git/go-git/v5/plumbing/format/gitignore"
 	"github.com/go-git/go-git/v5/plumbing/format/index"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // tree is the part of a repository that can contain applications. Paths are relative to its root and have slashes.
@@ -84,7 +86,7 @@ func depth(name string) int {
 
 // read returns the content of a file, or an empty string.
 func (t *tree) read(name string) string {
-	content, _ := os.ReadFile(filepath.Join(t.root, name))
+	content, _ := confined.ReadFile(filepath.Join(t.root, name))
 	return string(content)
 }
 
@@ -153,7 +155,7 @@ func (i *ignore) read(folder string) { i.add(i.split(folder)) }
 
 // add adds the .gitignore of a folder of the repository.
 func (i *ignore) add(folder []string) {
-	content, err := os.ReadFile(filepath.Join(i.top, filepath.Join(folder...), ".gitignore"))
+	content, err := confined.ReadFile(filepath.Join(i.top, filepath.Join(folder...), ".gitignore"))
 	if err != nil {
 		return
 	}
@@ -191,13 +193,13 @@ func (i *ignore) matches(name string, folder bool) bool {
 // readIndex returns the paths that git tracks. An index that cannot be read has none.
 func readIndex(top string) []string {
 	folder := filepath.Join(top, ".git")
-	if link, err := os.ReadFile(folder); err == nil { // a worktree or submodule
+	if link, err := confined.ReadFile(folder); err == nil { // a worktree or submodule
 		folder = strings.TrimSpace(strings.TrimPrefix(string(link), "gitdir:"))
 		if !filepath.IsAbs(folder) {
 			folder = filepath.Join(top, folder)
 		}
 	}
-	content, err := os.ReadFile(filepath.Join(folder, "index"))
+	content, err := confined.ReadFile(filepath.Join(folder, "index"))
 	if err != nil {
 		return nil
 	}

@@ -4,11 +4,12 @@ package dockerfile
 import (
 	"encoding/json"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/confined"
 )
 
 // File is a parsed Dockerfile.
@@ -132,7 +133,7 @@ func (f File) Missing(context string) string {
 		for _, c := range s.Copies {
 			any, missing := false, ""
 			for _, source := range c.Sources {
-				found, err := filepath.Glob(filepath.Join(context, source))
+				found, err := confined.Glob(context, source)
 				switch {
 				case err != nil || len(found) > 0:
 					any = true

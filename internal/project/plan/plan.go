@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -25,6 +26,7 @@ type Plan struct {
 
 // Find finds the applications of a folder.
 func Find(ctx context.Context, folder, name string) (Plan, error) {
+	confined.Add(folder)
 	found, err := detect.Find(folder)
 	if err != nil {
 		return Plan{}, err

@@ -88,3 +88,9 @@ func TestJudgePods(t *testing.T) {
 		require.Equal(t, verdict, judgePods(pods), "%+v", pods)
 	}
 }
+
+func TestHoldsData_CountsAllDatabases(t *testing.T) {
+	require.True(t, holdsData("# Persistence\r\nloading:0\r\n# Keyspace\r\ndb1:keys=1,expires=0\r\n"))
+	require.True(t, holdsData("# Persistence\r\nloading:1\r\n# Keyspace\r\n"))
+	require.False(t, holdsData("# Persistence\r\nloading:0\r\nasync_loading:1\r\n# Keyspace\r\n"))
+}

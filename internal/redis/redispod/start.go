@@ -105,13 +105,17 @@ func (m *member) awaitSuccessor(ctx context.Context, start *replication.Start) {
 
 func (m *member) peersHoldData(ctx context.Context) bool {
 	for _, address := range m.names.Peers(ctx, naming.Redis) {
-		answer, err := m.server(address).Do(ctx, "dbsize")
-		keys, _ := answer.(int64)
-		if keys > 0 || err != nil && strings.Contains(err.Error(), "LOADING") {
+		if answer, err := m.server(address).Do(ctx, "info", "keyspace", "persistence"); err == nil && holdsData(answer) {
 			return true
 		}
 	}
 	return false
+}
+
+// holdsData reports whether the answer to INFO shows keys in any database, or data that is being loaded.
+func holdsData(info any) bool {
+	text, _ := info.(string)
+	return strings.Contains(text, ":keys=") || strings.Contains(text, "\nloading:1")
 }
 
 func (m *member) configure(role replication.Role, minReplicas int) error {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/local/datadir"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/project"
@@ -98,7 +99,7 @@ func adoptRestored(config *project.Config) error {
 	if err := secrets.Adopt(config.SecretsFile(), file); err != nil {
 		return err
 	}
-	if err := os.Remove(file); err != nil {
+	if err := confined.Remove(file); err != nil {
 		return problem.New(problem.FileFailed, "cannot remove %s", file).Because(err)
 	}
 	return nil

@@ -21,7 +21,7 @@ type Keeper struct{ *workspace.Workspace }
 // Store returns the store of the cluster's snapshots. It is beside the cluster's data, so that reset keeps it and
 // data can be moved.
 func (k Keeper) Store() snapshot.Store {
-	return snapshot.Store{Folder: filepath.Join(k.Config.DataDir, ".snapshots", k.Config.Name)}
+	return snapshot.Store{Folder: filepath.Join(k.Config.Snapshots(), k.Config.Name)}
 }
 
 // Copier returns what copies the data while the nodes run. It continues nodes that an interrupted copy has left frozen,

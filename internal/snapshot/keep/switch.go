@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/snapshot"
@@ -21,15 +22,15 @@ const ownerFile = ".branch"
 
 // ownerOf returns the branch that the data in a folder belongs to, or nothing.
 func (k Keeper) ownerOf(data string) string {
-	content, _ := os.ReadFile(filepath.Join(data, k.Config.Namespace, ownerFile)) // without the hook, there is none
+	content, _ := confined.ReadFile(filepath.Join(data, k.Config.Namespace, ownerFile)) // without the hook, there is none
 	return strings.TrimSpace(string(content))
 }
 
 // Own notes which branch the present data belongs to.
 func (k Keeper) Own(branch string) error {
 	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)
-	return errors.Join(os.MkdirAll(folder, 0o755),
-		os.WriteFile(filepath.Join(folder, ownerFile), []byte(branch+"\n"), 0o600))
+	return errors.Join(confined.MkdirAll(folder, 0o755),
+		confined.WriteFile(filepath.Join(folder, ownerFile), []byte(branch+"\n"), 0o600))
 }
 
 // Restore replaces the present data like Replace. The new data belongs to the branch that the present data belonged to.

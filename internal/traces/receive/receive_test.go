@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -143,4 +144,18 @@ func TestMembers(t *testing.T) {
 	now = now.Add(2 * knownFor)
 	names["10.0.0.2"] = []string{"redis-1.redis.shop.svc.cluster.local."} // another pod has the address now
 	require.Equal(t, "redis-1", m.At(t.Context(), "10.0.0.2"))
+}
+
+// Each empty span has two bytes in a request, and hundreds in memory.
+func TestDecode_RefusesWhatWouldFillTheMemory(t *testing.T) {
+	_, err := decode(request(t, slices.Repeat([]*tracev1.Span{{}}, 100_000)...))
+	require.ErrorContains(t, err, "too many")
+	_, err = decode(request(t, &tracev1.Span{Events: slices.Repeat([]*tracev1.Span_Event{{}}, 200_000)}))
+	require.ErrorContains(t, err, "too many")
+	usual := &tracev1.Span{
+		Name: strings.Repeat("x", 5000), Attributes: slices.Repeat([]*commonv1.KeyValue{attribute("a", "b")}, 40),
+	}
+	spans, err := decode(request(t, slices.Repeat([]*tracev1.Span{usual}, 512)...))
+	require.NoError(t, err)
+	require.Len(t, spans[0].Name, maxValue)
 }

@@ -135,18 +135,7 @@ spec:
       containers:
         - name: postgres
           image: IMAGE_POSTGRES
-          # Use the published Patroni: the image's patched one stops sooner.
-          command:
-            - sh
-            - -c
-            - |
-              mkdir /tmp/stock && cp -r /usr/lib/python3/dist-packages/patroni /tmp/stock/
-              code=/tmp/stock/patroni
-              sed -i 's/^STOP_POLLING_INTERVAL = 0.1$/STOP_POLLING_INTERVAL = 1/' $code/postgresql/__init__.py
-              sed -i 's/time.sleep(0.1)  # give replicas/time.sleep(1)  # give replicas/' $code/ha.py
-              sed -i 's/timeout=0.5 if self.cluster.sync.leader_matches(member.name) else 2,/timeout=2,/' $code/ha.py
-              sed -i "/cluster_version_str = /s/response\['etcdserver'/response['etcdcluster'/" $code/dcs/etcd3.py
-              PYTHONPATH=/tmp/stock exec patroni /etc/patroni/patroni.yml
+          command: [patroni, /etc/patroni/patroni.yml]
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: PATRONI_NAME, value: $(POD_NAME)}
@@ -159,7 +148,7 @@ spec:
             - name: PATRONI_REPLICATION_PASSWORD
               valueFrom: {secretKeyRef: {name: paws360-credentials, key: POSTGRES_REPLICATION_PASSWORD}}
             - {name: APP_PASSWORD, valueFrom: {secretKeyRef: {name: paws360-credentials, key: POSTGRES_APP_PASSWORD}}}
-          readinessProbe: {httpGet: {path: /readiness, port: 8008}, periodSeconds: 2, timeoutSeconds: 2}
+          readinessProbe: {httpGet: {path: /health, port: 8008}, periodSeconds: 2, timeoutSeconds: 2}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/patroni}

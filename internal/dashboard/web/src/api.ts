@@ -20,9 +20,22 @@ const signedOut: Trouble = {
   do: 'Press Enter where pawskind dashboard runs, and open the new link',
 }
 
+// The link of pawskind dashboard brings a key. Browsers send a cookie to all ports of an address, but keep what a page
+// has stored apart.
+function pageKey(): string {
+  if (location.hash.startsWith('#key=')) {
+    localStorage.setItem('key', location.hash.slice('#key='.length))
+    history.replaceState(null, '', location.pathname + location.search)
+  }
+  return localStorage.getItem('key') ?? ''
+}
+
+/** keyed returns a path of the API with the key of this page. */
+export const keyed = (path: string): string => `${path}${path.includes('?') ? '&' : '?'}key=${pageKey()}`
+
 /** fetchJSON returns the answer to a request, or throws a Failure. */
 export async function fetchJSON<T>(path: string, options: RequestInit = {}): Promise<T> {
-  const response = await fetch(path, options).catch((error: unknown) => {
+  const response = await fetch(keyed(path), options).catch((error: unknown) => {
     if (options.signal?.aborted) throw error
     throw new Failure(gone)
   })
@@ -87,7 +100,7 @@ export function useStream<T>(path: string, take: (data: T) => void): Trouble | u
     let source: EventSource
     let timer = 0
     const connect = () => {
-      source = new EventSource(path)
+      source = new EventSource(keyed(path))
       source.onopen = () => setTrouble(undefined)
       source.onmessage = (event) => latest.current(JSON.parse(event.data) as T)
       source.onerror = () => {

@@ -21,14 +21,14 @@ const redis = new Redis(process.env.REDIS_URL, {
 
 // Keeps a session that listens and holds a lock.
 async function lead() {
-  for (let first = true; ; first = false, await sleep(300)) {
+  for (let first = true; ; await sleep(300)) {
     const client = new Client({ ...login, query_timeout: 2000 }).on("error", log);
     try {
       await client.connect();
       await client.query("SET transaction_read_only = off"); // fails on a replica
       if (first || !has("listen-once")) await client.query("LISTEN jobs");
       if (first || !has("lock-once")) await client.query("SELECT pg_advisory_lock(4242)");
-      for (; ; await sleep(500)) await client.query("SELECT 1");
+      for (first = false; ; await sleep(500)) await client.query("SELECT 1");
     } catch (error) {
       client.end();
     }

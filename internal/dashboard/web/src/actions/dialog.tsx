@@ -1,7 +1,7 @@
 import './dialog.css'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { FaultKind, Output } from '../types'
-import { explain, useFetch } from '../api'
+import { explain, useFetch, keyed } from '../api'
 import type { Action } from './commands'
 
 interface Props {
@@ -56,7 +56,7 @@ async function run(command: string, show: (output: Output[]) => void): Promise<v
   const all: Output[] = []
   show([])
   try {
-    const response = await fetch('/api/action', { method: 'POST', body: JSON.stringify({ command }) })
+    const response = await fetch(keyed('/api/action'), { method: 'POST', body: JSON.stringify({ command }) })
     if (!response.ok) throw new Error(explain(await response.json()))
     const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader()
     for (let rest = ''; ; ) {

@@ -1,0 +1,94 @@
+package compose
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/kballard/go-shellquote"
+)
+
+// scriptOption is the option of a shell after which its script follows.
+var scriptOption = regexp.MustCompile(`^-[a-z]*c$`)
+
+// redisWords returns the words that Redis gets. Only a shell expands them: the entrypoint of the image passes them on.
+func (r *reader) redisWords(s types.ServiceConfig) (words []string) {
+	command := slices.Concat(s.Entrypoint, s.Command)
+	if len(command) == 0 && s.Build != nil {
+		stage, _ := buildStage(s.Build)
+		command = []string{"-c", stage.Command}
+		if strings.HasPrefix(strings.TrimSpace(stage.Command), "[") {
+			command, _ = shellquote.Split(strings.NewReplacer("[", " ", "]", " ", ",", " ").Replace(stage.Command))
+		}
+	}
+	for i, word := range command {
+		option, value, both := strings.Cut(word, " ")
+		switch {
+		case i > 0 && scriptOption.MatchString(command[i-1]):
+			words = append(words, r.scriptWords(s, word)...)
+		case both && strings.HasPrefix(word, "--"): // Redis reads it as a line of its settings
+			words = append(words, option, strings.Trim(value, `"' `))
+		default:
+			words = append(words, word)
+		}
+	}
+	return words
+}
+
+var (
+	// expansion matches what a shell replaces, and what it leaves alone.
+	expansion = regexp.MustCompile(`'[^']*'|\\.|\$\(\s*(?:cat\s+|<\s*)"?([^)\s"]+)"?\s*\)|` +
+		`\$\{(\w+)(?:(:?[-?])([^}]*))?\}|\$(\w+)|\$\([^)]*\)|\$\{[^}]*\}|` + "`[^`]*`")
+	expanded = regexp.MustCompile(`\x00\d+\x00`)
+)
+
+// scriptWords returns the words of a shell script with variables and $(cat FILE) expanded. It notes other expansions.
+func (r *reader) scriptWords(s types.ServiceConfig, script string) []string {
+	var values []string
+	script = expansion.ReplaceAllStringFunc(strings.ReplaceAll(script, "\x00", ""), func(text string) string {
+		if text[0] == '\'' || text[0] == '\\' {
+			return text
+		}
+		values = append(values, r.expand(s, expansion.FindStringSubmatch(text)))
+		return "\x00" + strconv.Itoa(len(values)-1) + "\x00"
+	})
+	words, err := shellquote.Split(script)
+	if err != nil {
+		words = strings.Fields(script)
+	}
+	for i, word := range words {
+		words[i] = expanded.ReplaceAllStringFunc(word, func(text string) string {
+			n, _ := strconv.Atoi(strings.Trim(text, "\x00"))
+			return values[n]
+		})
+		if i > 0 && words[i-1] == "--"+requirePass && strings.Contains(words[i], unknownValue) {
+			r.note(r.lines.find(s.Name, "command", ""), "The password of %s comes from a command that only a shell can run, "+
+				"so it has none. Put it into a variable or a secret", s.Name)
+			words[i] = ""
+		}
+	}
+	return words
+}
+
+// unknownValue stands for what pawskind cannot expand.
+const unknownValue = "\x01"
+
+func (r *reader) expand(s types.ServiceConfig, match []string) string {
+	file, name, operator, other := match[1], match[2]+match[5], match[3], match[4]
+	if variable, isVariable := strings.CutPrefix(file, "$"); isVariable {
+		file = r.environment(s)[strings.Trim(variable, "{}")]
+	}
+	if content, found := r.fileIn(s, file); found {
+		return content
+	}
+	value, set := r.environment(s)[name]
+	switch {
+	case name == "":
+		return unknownValue
+	case operator == "-" && !set, operator == ":-" && value == "":
+		return other
+	}
+	return value
+}

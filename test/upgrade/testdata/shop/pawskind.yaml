@@ -1,0 +1,2 @@
+compose: compose.yaml
+ports: {postgres: 15536, redis: 16483}
