@@ -64,6 +64,12 @@ func (s Schema) Inside() Schema {
 	return s
 }
 
+// Loose returns a schema that is compared as one of another version.
+func (s Schema) Loose() Schema {
+	s.versions = ""
+	return s
+}
+
 // The differences that are intended. Only the name and the owner of these entries are compared.
 var (
 	// PostgreSQL rewrites a query when it reads it, with other names for columns without one.
@@ -84,6 +90,7 @@ func (s Schema) Lacks(wanted Schema) (list []string) {
 		switch scripts := found[o.title()]; {
 		case strings.HasPrefix(o.kind, "BLOB") || strings.HasPrefix(o.name, "LARGE OBJECT"): // they count as rows
 		case o.kind == "MATERIALIZED VIEW DATA": // only pg_restore takes it for a part of the schema
+		case o.title() == "schema public": // without an owner, it is only in the dump of a server where it had one
 		case scripts == nil:
 			list = append(list, o.title()+" is missing")
 		case exact && !slices.Contains(scripts, o.words()):
@@ -105,7 +112,7 @@ func (o object) title() string {
 	default:
 		title += fmt.Sprintf(" %s in %s", o.name, o.schema)
 	}
-	if o.owner != "-" && o.owner != "" {
+	if o.owner != "-" && o.owner != "" && o.kind != "ACL" { // the objects of an extension get the superuser as owner
 		title += " (owner " + o.owner + ")"
 	}
 	return strings.ReplaceAll(title, `"`, "")

@@ -22,11 +22,34 @@ func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
 		}
 		return value
 	}
+	stack := *c.Stack
+	stack.Reads = append(sqlFiles(stack.Apps), stack.Reads...)
 	return List(Facts{
-		Own: repositoryOf(project.Resolve(c.Root)), Stack: *c.Stack, Apps: env.Spec.Apps, Resolve: project.Resolve,
+		Own: repositoryOf(project.Resolve(c.Root)), Stack: stack, Apps: env.Spec.Apps, Resolve: project.Resolve,
 		Bind: byFile("bind", c.Bind), DataDir: byFile("dataDir", c.DataDir),
 		Files: append(confined.Followed(c.Root), byFile("auditPolicy", c.AuditPolicy)),
 	})
+}
+
+// sqlFiles returns the files that apps name as migrations and seeds, unless they are among their sources.
+func sqlFiles(apps []project.App) (list []project.Read) {
+	for _, app := range apps {
+		for _, path := range []string{app.Migrations, app.Seed} {
+			if path == "" {
+				continue
+			}
+			if !filepath.IsAbs(path) {
+				path = filepath.Join(app.Path, path)
+			}
+			_ = filepath.WalkDir(project.Resolve(path), func(file string, entry fs.DirEntry, err error) error {
+				if err == nil && !entry.IsDir() && !project.Within(project.Resolve(app.Path), project.Resolve(file)) {
+					list = append(list, project.Read{Service: app.Name, Path: file})
+				}
+				return nil
+			})
+		}
+	}
+	return list
 }
 
 // OfFound returns what a stack wants that no pawskind.yaml changes yet.

@@ -84,14 +84,6 @@ func List(f Facts) (list []Want) {
 			!project.Within(f.Resolve(app.Path), f.Resolve(file)) {
 			add(File, app.Name, file)
 		}
-		for _, sql := range []string{app.Migrations, app.Seed} {
-			if sql != "" && !filepath.IsAbs(sql) && app.Path != "" {
-				sql = filepath.Join(app.Path, sql)
-			}
-			if filepath.IsAbs(sql) && !project.Within(f.Resolve(app.Path), f.Resolve(sql)) {
-				add(File, app.Name, sql)
-			}
-		}
 		for _, v := range cmp.Or(app.Container, &project.Container{}).Volumes {
 			add(map[bool]Kind{false: Folder, true: ReadOnlyFolder}[v.ReadOnly], app.Name, v.Source)
 		}

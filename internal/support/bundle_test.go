@@ -47,3 +47,19 @@ func TestBundle_HidesSecrets(t *testing.T) {
 	require.Equal(t, "***, ***, ***, backend-1, ***, ***", string(content))
 	require.Equal(t, []string{"broken.yaml: timeout"}, b.Result.Missing)
 }
+
+// A Compose file can write a variable of .env into a command, which is in the description of the pod.
+func TestHideStack_HidesTheVariablesOfTheComposeFile(t *testing.T) {
+	root := t.TempDir()
+	for name, content := range map[string]string{
+		project.File: "compose: compose.yaml", ".env": "API_TOKEN=only-in-a-command",
+		"compose.yaml": `services: {web: {image: a, command: "run --token=${API_TOKEN}"}}`,
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o600))
+	}
+	config, err := project.Load(root, nil, nil)
+	require.NoError(t, err)
+	b := newBundle("")
+	b.hideStack(t.Context(), config)
+	require.Equal(t, "--token=***", b.masks.Text("--token=only-in-a-command"))
+}

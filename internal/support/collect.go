@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/pods"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/project"
 	"github.com/paws360/pawskind/internal/secrets"
 )
 
@@ -28,14 +29,7 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 	b := newBundle(file)
 	values, _ := secrets.Read(w.Config.SecretsFile()) // a project that never started has none
 	b.hideProject(values, w.Config.Apps)
-	if stack, err := workspace.ReadStack(ctx, w.Config); err == nil {
-		b.hideProject(nil, stack.Apps)
-		for _, secret := range stack.Secrets { // a Compose file can write them into commands
-			b.masks.Add(secret)
-		}
-	} else {
-		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
-	}
+	b.hideStack(ctx, w.Config)
 	b.add("versions.yaml", func() (any, error) { return status.ReadVersions(ctx, w, version), nil })
 	if w.Config.File != "" {
 		b.add("pawskind.yaml", func() (any, error) { return confined.ReadFile(w.Config.File) })
@@ -49,6 +43,18 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 		return b.Result, problem.New(problem.FileFailed, "cannot write %s", b.Result.File).Because(err)
 	}
 	return b.Result, nil
+}
+
+// hideStack masks the secrets of the Compose file, which can write them into commands.
+func (b *bundle) hideStack(ctx context.Context, config *project.Config) {
+	stack, err := workspace.ReadStack(ctx, config)
+	if err != nil {
+		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
+	}
+	b.hideProject(nil, stack.Apps)
+	for _, secret := range stack.Secrets {
+		b.masks.Add(secret)
+	}
 }
 
 // addCluster adds what the cluster's API has. Secrets are read only to mask their values.

@@ -1,8 +1,11 @@
 package defects
 
 import (
+	"cmp"
 	"context"
 	"net/http"
+	"os"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -59,7 +62,19 @@ func (p *project) injectsEachKind(t *testing.T) {
 		require.Equal(t, http.StatusServiceUnavailable, post(t, "/orders/"+id))
 	})
 	require.Contains(t, p.orders(t), id)
-	during("moved-name", "postgres/leader", func() { answers(t, "/orders/moved", http.StatusCreated) })
+	hosts := func() string {
+		out, err := exec.Command(cmp.Or(os.Getenv("PAWSKIND_PROVIDER"), "docker"), "exec", "pawskind-defects-control-plane",
+			"kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "-n", "paws360", "exec", "deployment/app", "--",
+			"getent", "hosts", "db").Output()
+		require.NoError(t, err)
+		return strings.Fields(string(out))[0]
+	}
+	address := hosts()
+	during("moved-name", "postgres/leader", func() {
+		require.NotEqual(t, address, hosts())
+		answers(t, "/orders/moved", http.StatusCreated)
+	})
+	require.Equal(t, address, hosts())
 	during("lag", "postgres/replicas", func() {
 		require.Eventually(t, func() bool {
 			return post(t, "/orders/late") == http.StatusCreated &&

@@ -40,7 +40,8 @@ func (e *Editor) Browser(ctx context.Context) (context.Context, context.CancelFu
 	end := func() { closeBrowser(); stop() }
 	err := chromedp.Do(browser, chromedp.Navigate(e.Page), chromedp.WaitVisible(chromedp.CSS(field)))
 	if err == nil {
-		err = e.await(browser, "!!document.querySelector('main form')") // the page can be used
+		// React has taken the form over. Before, the page would miss an edit.
+		err = e.await(browser, "Object.keys(document.querySelector('main form') ?? {}).some((k) => k.startsWith('__react'))")
 	}
 	if err == nil {
 		err = chromedp.Do(browser, chromedp.SendKeys(chromedp.CSS(field), typed))

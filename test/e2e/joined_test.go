@@ -94,6 +94,11 @@ func TestDockerCompose_UsesTheDatabases(t *testing.T) {
     provider: {type: pawskind, options: {user: shop, password: secret}}
   cache:
     provider: {type: pawskind, options: {type: redis}}`))
+	other := command(t, folder, []string{"PATH=" + filepath.Dir(program) + ":" + os.Getenv("PATH")},
+		compose, "--project-name=test", "up")
+	require.Contains(t, other.all(), "has the data of the Compose project joined")
+	run(compose, "--project-name=test", "down")
+	require.NotContains(t, run(program, "status"), "does not exist", "the cluster is not that project's")
 	run(compose, "stop")
 	require.Contains(t, run(program, "status"), "stopped")
 	require.Regexp(t, `client-1 +\| +42`, run(compose, "up"), "the provider starts it again")

@@ -112,6 +112,27 @@ func TestPostgresReplica_CopiesLeaderAfterDataLoss(t *testing.T) {
 	healthy(t, 3*time.Minute)
 }
 
+// Without a standby, Patroni would let any client of replication confirm a commit.
+func TestPostgres_OnlyMembersConfirmACommit(t *testing.T) {
+	slow(t)
+	in(t, alone)
+	leader := leaderNow(t)
+	sql := func(query string) string {
+		return inPod(t, leader, "psql", "-AtU", "postgres", "-h", "/run/postgresql", "-c", query)
+	}
+	ok(t, "chaos", "freeze", "postgres/replicas", "--yes")
+	eventually(t, 2*time.Minute, "Patroni knows no standby", func() bool {
+		names := sql("SHOW synchronous_standby_names")
+		require.NotContains(t, names, "*")
+		return strings.Contains(names, "any member")
+	})
+	ok(t, "chaos", "restore")
+	healthy(t, 2*time.Minute)
+	eventually(t, time.Minute, "it knows them again", func() bool {
+		return !strings.Contains(sql("SHOW synchronous_standby_names"), "any member")
+	})
+}
+
 // copyLeader replaces a replica's data by a new copy of the leader, as Patroni does, and stops before PostgreSQL
 // starts.
 const copyLeader = `set -e

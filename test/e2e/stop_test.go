@@ -44,7 +44,7 @@ func TestAnotherProjectsClusterIsLeftAlone(t *testing.T) {
 	program := filepath.Join(checkout, "bin/pawskind")
 	require.Zero(t, command(t, other, environment, program, "secrets", "gen").code)
 	for _, words := range [][]string{
-		{"secrets", "rotate", "JWT_SECRET", "--yes"}, {"stop"}, {"down", "--yes"},
+		{"secrets", "rotate", "JWT_SECRET", "--yes"}, {"stop"}, {"down", "--yes"}, {"up", "--yes"},
 		{"reset", "--confirm", "yes-delete-all-data"},
 	} {
 		r := command(t, other, environment, program, words...)

@@ -99,9 +99,8 @@ func (p *postgres) clean(ctx context.Context) error {
 // discard deletes everything that a failed restore has created.
 func (p *postgres) discard(ctx context.Context) error {
 	var drops []string
-	for _, role := range p.created { // DROP OWNED has no IF EXISTS
-		drops = append(drops, "DO $pawskind$BEGIN DROP OWNED BY "+role+"; DROP ROLE "+role+
-			"; EXCEPTION WHEN undefined_object THEN END$pawskind$")
+	for _, role := range p.created {
+		drops = append(drops, ifRolesExist("DROP OWNED BY "+role+"; DROP ROLE "+role))
 	}
 	err := p.clean(ctx)
 	_, dropping := p.SQL(context.WithoutCancel(ctx), "postgres", drops...)

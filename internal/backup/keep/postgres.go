@@ -183,6 +183,12 @@ func (p *postgres) fill(ctx context.Context, b backup.Draft, d backup.Database) 
 		}
 	}
 	create, properties := saved.Creation(fresh)
+	if b.Format == 1 { // it lacks the roles that only the database itself names, and has times in that one's zone
+		for i := range properties {
+			properties[i] = ifRolesExist(properties[i])
+		}
+		saved = saved.Loose()
+	}
 	creation := slices.Concat([]string{create}, inherited, properties)
 	if _, err := p.SQL(context.WithoutCancel(ctx), "postgres", creation...); err != nil {
 		return false, err
@@ -249,6 +255,11 @@ func (p *postgres) loadFor(ctx context.Context, owner, database string, dump io.
 	_, err := p.SQL(ctx, database, superuserStatement, "REASSIGN OWNED BY "+restorer+" TO "+quote(owner),
 		"DROP OWNED BY "+restorer)
 	return err
+}
+
+// ifRolesExist returns a statement that does nothing if it names an unknown role.
+func ifRolesExist(statement string) string {
+	return "DO $pawskind$BEGIN " + statement + "; EXCEPTION WHEN undefined_object THEN END$pawskind$"
 }
 
 func quote(name string) string { return pgx.Identifier{name}.Sanitize() }

@@ -23,6 +23,7 @@ func TestPostgres_ReplacesDatabasesOrLeavesThem(t *testing.T) {
 	long := strings.Repeat("x", 63) // PostgreSQL cuts longer names
 	source.sql("postgres", "CREATE ROLE somebody SUPERUSER LOGIN", "CREATE ROLE readers",
 		"ALTER DATABASE shop OWNER TO somebody", "CREATE TABLE version AS SELECT 'new' AS name")
+	source.sql("shop", "DROP SCHEMA public", "CREATE SCHEMA public") // as Prisma does
 	source.sql("shop", "CREATE TABLE version AS SELECT 'new' AS name", "CREATE FOREIGN DATA WRAPPER other",
 		"CREATE PUBLICATION everything FOR ALL TABLES", "ALTER DATABASE shop SET work_mem = '7MB'",
 		"CREATE FUNCTION f() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END'",
@@ -82,7 +83,7 @@ func TestPostgres_RefusesWhatDiffers(t *testing.T) {
 	require.ErrorAs(t, s.compare(t.Context(), "shop", schema, contents, nil), &found)
 	require.ElementsMatch(t, []string{
 		"view v in public (owner postgres) is missing", "table t in public (owner postgres) differs",
-		"acl TABLE t in public (owner postgres) differs", "database properties (owner shop) is missing",
+		"acl TABLE t in public differs", "database properties (owner shop) is missing",
 		"table public.t has other rows", "sequence public.t_id_seq: another value", "large objects: another value",
 	}, found)
 	require.ErrorContains(t, s.compareRoles(t.Context(), []string{`GRANT "pg_monitor" TO "u"`}), "has no effect")
@@ -92,11 +93,12 @@ func TestPostgres_RefusesWhatDiffers(t *testing.T) {
 func TestPostgres_RestoresFormat1(t *testing.T) {
 	t.Parallel()
 	s := startPostgres(t, images.DefaultPostgres)
-	s.sql("postgres", "CREATE ROLE readers", "CREATE DATABASE source OWNER shop TEMPLATE template0 LOCALE 'C'")
+	s.sql("postgres", "CREATE ROLE readers", "CREATE DATABASE source OWNER shop TEMPLATE template0 LOCALE 'C'",
+		"CREATE ROLE unsaved", "GRANT CONNECT ON DATABASE source TO unsaved")
 	s.sql("source", "CREATE TABLE orders AS SELECT generate_series(1, 3) AS id", "GRANT SELECT ON orders TO readers")
 	b := backup.Draft{Folder: t.TempDir()}
 	require.NoError(t, b.Add(backup.PostgresFile, func(out io.Writer) error { return s.Dump(t.Context(), "source", out) }))
-	s.sql("postgres", "DROP DATABASE source", "DROP ROLE readers")
+	s.sql("postgres", "DROP DATABASE source", "DROP ROLE readers, unsaved")
 	manifest, err := os.ReadFile("testdata/manifest-format1.json")
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(b.Folder, "manifest.json"), manifest, 0o600))

@@ -66,8 +66,10 @@ func (g *generator) objects() []string {
 		`CREATE TABLE app.t (id serial PRIMARY KEY, size app.size, at timestamptz DEFAULT now(),
 			kind varchar CHECK (kind IN ('a', 'b')), n int CHECK (n BETWEEN 1 AND 9 AND n <> 5))`,
 		"INSERT INTO app.t (size, kind, n) SELECT 's', 'a', 1 FROM generate_series(1, " + strconv.Itoa(g.IntN(50)) + ")",
-		"ALTER TABLE app.t OWNER TO " + g.role(),
-	}, g.some("CREATE EXTENSION "+g.pick("pg_trgm", "citext", "hstore"), "GRANT SELECT (id), INSERT ON app.t TO "+g.role(),
+		"ALTER TABLE app.t OWNER TO " + g.role(), "CREATE TABLE app.since (at timestamptz CHECK (at > '2020-01-01 12:00Z'))",
+	}, g.some("GRANT SELECT (id), INSERT ON app.t TO "+g.role(),
+		"SET ROLE shop; CREATE EXTENSION "+g.pick("pg_trgm", "hstore", "pg_buffercache")+"; RESET ROLE; "+
+			"GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA public TO app; GRANT SELECT ON ALL TABLES IN SCHEMA public TO app",
 		"ALTER TABLE app.t ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON app.t TO "+g.role()+" USING (kind = user)",
 		"CREATE PUBLICATION p FOR TABLE app.t", "CREATE VIEW app.v AS SELECT id, 'x' FROM app.t UNION SELECT 1, 'y'",
 		"CREATE MATERIALIZED VIEW app.m AS SELECT count(*) FROM app.t", "CREATE INDEX ON app.t (n) WHERE kind IN ('a', 'b')",
@@ -92,7 +94,7 @@ func (s server) catalogue() string {
 		"SELECT parname, unnest(paracl)::text FROM pg_parameter_acl ORDER BY 1, 2")
 	for _, database := range []string{"shop", "template1", "a=b DATABASE 'c'"} {
 		text += s.sql(database, `SELECT oid::regclass::text, relowner::regrole, relrowsecurity, relacl IS NULL FROM pg_class
-				WHERE relnamespace::regnamespace::text IN ('app', 'public') ORDER BY 1`,
+				WHERE relnamespace::regnamespace::text IN ('app', 'public') AND relname !~ '^pg_' ORDER BY 1`,
 			"SELECT extname FROM pg_extension ORDER BY 1", "SELECT policyname, roles FROM pg_policies",
 			"SELECT pubname, tablename FROM pg_publication_tables ORDER BY 2", "SELECT last_value FROM pg_sequences",
 			"SELECT defaclrole::regrole FROM pg_default_acl", "SELECT count(*) FROM pg_largeobject",
@@ -114,6 +116,7 @@ func TestRestore_GivesBackWhatWasSaved(t *testing.T) {
 				want, b := source.catalogue(), source.save("shop")
 
 				target := startPostgres(t, images.DefaultPostgres)
+				target.sql("postgres", "ALTER SYSTEM SET timezone = 'Europe/Berlin'", "SELECT pg_reload_conf()")
 				target.restore(b)
 				require.Equal(t, want, target.catalogue())
 

@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/backup/pgtools"
 	"github.com/paws360/pawskind/internal/dev/cache"
 	"github.com/paws360/pawskind/internal/dev/databases"
-	"github.com/paws360/pawskind/internal/local/workspace"
+	"github.com/paws360/pawskind/internal/local/cluster"
 	"github.com/paws360/pawskind/internal/patroni"
 )
 
@@ -39,6 +39,11 @@ func (k Keeper) connect(ctx context.Context) (t target, err error) {
 		return t, err
 	}
 	_ = admin.Close(ctx)
+	e, err := k.Engine(ctx)
+	if err != nil {
+		return t, err
+	}
+	leader := cluster.Pod{Cluster: k.Config.Name, Namespace: k.Config.Namespace, Name: env.Status.Leader}
 	keys, err := cache.Connect(ctx, k.Workspace)
 	if err != nil {
 		return t, err
@@ -46,7 +51,7 @@ func (k Keeper) connect(ctx context.Context) (t target, err error) {
 	return target{redis: keys.WithTimeout(redisTimeout), postgres: k.restorer(pgtools.Server{
 		Socket: patroni.SocketDir,
 		Run: func(ctx context.Context, in io.Reader, out io.Writer, command ...string) error {
-			return k.Exec(ctx, workspace.Exec{Pod: env.Status.Leader, Command: command, In: in, Out: out})
+			return e.Stream(ctx, in, out, leader.Exec([]string{"-i"}, command...)...)
 		},
 		Connect: func(ctx context.Context, database string) (*pgx.Conn, error) {
 			config := admin.Config()

@@ -35,10 +35,11 @@ type Server struct {
 	Connect func(ctx context.Context, database string) (*pgx.Conn, error)
 }
 
-// options override the settings of databases and roles that would stop these programs, or log passwords.
+// options override the settings of databases and roles that would stop these programs, log passwords, or change how
+// values are written.
 const options = "-c default_transaction_read_only=off -c role=none -c statement_timeout=0 -c lock_timeout=0 " +
 	"-c client_min_messages=error -c log_statement=none -c log_min_error_statement=panic " +
-	"-c log_min_duration_statement=-1"
+	"-c log_min_duration_statement=-1 -c timezone=UTC -c bytea_output=hex -c quote_all_identifiers=off"
 
 // command returns the command line of a program. The database is no argument, where = would begin a connection string.
 func (s Server) command(database string, words ...string) []string {

@@ -1,12 +1,10 @@
 -- Prints JSON objects with what a dump of the schema does not show. For each table: its rows, and a sum of their hashes,
 -- which depends neither on their order nor on that of the columns. For sequences and large objects: a value. The texts
 -- of rows depend on settings, which a database can have. What belongs to an extension changes with its version.
-SET timezone = 'UTC';
 SET datestyle = 'ISO, YMD';
 SET intervalstyle = 'iso_8601';
 SET lc_monetary = 'C';
 SET extra_float_digits = 1;
-SET bytea_output = 'hex';
 SET search_path = pg_catalog;
 SELECT CASE relkind
   WHEN 'S' THEN format('SELECT json_build_object(''name'', %L, ''value'', last_value || '' '' || is_called) FROM %s',

@@ -76,6 +76,12 @@ func TestWants_ListAllBeyondTheFolder(t *testing.T) {
 		"web reads HOME/key ":        {"compose.yaml": web("env_file: ../home/key")},
 		"web reads HOME/key  ":       {"compose.yaml": web("secrets: [s]") + "secrets: {s: {file: ../home/key}}"},
 		"the project reads HOME/key": {"compose.yaml": web("tty: true"), ".env": "->../home/key"},
+		"web reads HOME/key   ":      {"compose.yaml": web("volumes: ['/usr/share/zoneinfo/../../..HOME/key:/a']")},
+		"the project reads HOME/key ": {
+			"compose.yaml": "include: [a/a.yaml]\n" + web("tty: true"), "b.yaml": "services: {b: {image: a}}",
+			"a/a.yaml": "include: [{path: ../b.yaml, env_file: ../../home/key}]",
+		},
+		"a reads HOME/key": {project.File: "apps: {a: {path: ., kind: node, seed: seed}}", "seed/1.sql": "->HOME/key"},
 		"db reads HOME/key": {"init/a.sql": "->HOME/key",
 			"compose.yaml": "services: {db: {image: postgres, volumes: [./init:/docker-entrypoint-initdb.d]}}"},
 		"web is built from HOME": {
@@ -118,6 +124,9 @@ func TestAskConsent_AsksOnceAndAgainForMore(t *testing.T) {
 	c = newClone(t, map[string]string{"compose.yaml": web("volumes: [../home:/a], env_file: ../home/key")})
 	require.Empty(t, ask(no, &consent.Cluster{Folders: []string{c.home}}, nil), "an earlier release has started it")
 	require.Empty(t, ask(no, nil, nil))
+
+	c = newClone(t, map[string]string{project.File: "dataDir: ../home"})
+	require.NotEmpty(t, ask(no, &consent.Cluster{}, nil), "the cluster can be that of another project")
 }
 
 func TestAskConsent_RefusesCommittedLinksAmongTheData(t *testing.T) {

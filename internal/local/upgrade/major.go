@@ -45,6 +45,13 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 	if err := m.rehearse(ctx); err != nil || onlyRehearse {
 		return err
 	}
+	client, err := m.Client(ctx)
+	if err == nil { // not when the cluster is gone, and the way back has to start it without a question
+		err = m.AskConsent(ctx, m.user.ConfirmLoss, m.Existing(ctx, client))
+	}
+	if err != nil {
+		return err
+	}
 	question := "The stack stops, and starts with PostgreSQL %s and the same data. Continue?"
 	if err := m.user.ConfirmLoss(fmt.Sprintf(question, m.to)); err != nil {
 		return err
@@ -53,7 +60,7 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 	m.user.Note("If this is interrupted: set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
 		m.from, project.File, saved)
 	options := start.Again(ctx, m.Workspace)
-	err := m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.to) })
+	err = m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.to) })
 	if err == nil {
 		err = tryVersion(m.Config, m.to, func() error { return m.arrive(ctx, saved) })
 	}

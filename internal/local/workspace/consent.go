@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/consent"
@@ -25,7 +26,9 @@ func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, 
 	wants := consent.Open(consent.Of(w.Config, env), answer.Agreed)
 	open := wants
 	if existing != nil {
-		existing.Unasked = !answer.Exists
+		// Another project can name this cluster and its data. The nodes of a Compose project mount its own folder.
+		existing.Unasked = !answer.Exists && (slices.Contains(existing.Folders, install.RealRoot(w.Config)) ||
+			!slices.ContainsFunc(wants, func(want consent.Want) bool { return want.Kind == consent.Data }))
 		open = consent.Open(wants, existing.Has(wants))
 	}
 	if len(open) > 0 {

@@ -54,7 +54,7 @@ func LoadElsewhere(ctx context.Context, root string, files []string, values map[
 	if err != nil {
 		return nil, unreadable(files[0], err)
 	}
-	return &Project{loaded, root, lines}, nil
+	return &Project{Project: loaded, root: root, lines: lines}, nil
 }
 
 // acceptUnset lets numbers and switches be variables without a value.

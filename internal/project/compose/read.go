@@ -39,11 +39,11 @@ func Read(ctx context.Context, root, file string, databases Databases) (project.
 	}
 	if databases.Joined != "" {
 		stack := r.joined()
-		r.addReads(&stack, stack.Replaced)
+		r.addReads(&stack, stack.Replaced, nil)
 		return stack, nil
 	}
 	stack := r.stack()
-	r.addReads(&stack, r.names())
+	r.addReads(&stack, r.names(), loaded.named)
 	return stack, nil
 }
 
@@ -52,6 +52,8 @@ type Project struct {
 	*types.Project
 	root  string
 	lines lines
+	// named are the files that were read for it.
+	named []string
 }
 
 // Place returns the file and the line of a service's key, or of the value in it that contains the text.
@@ -106,8 +108,9 @@ func load(ctx context.Context, root, file, name string, incomplete bool) (*Proje
 		return file != location && (isEmpty(file) || isOverride(file))
 	})
 	lines, err := readLines(root, options.ConfigPaths)
+	var named []string
 	if err == nil {
-		err = lines.checkNamedFiles()
+		named, err = lines.namedFiles(options.Environment)
 	}
 	if err != nil {
 		return nil, unreadable(file, err)
@@ -130,7 +133,7 @@ func load(ctx context.Context, root, file, name string, incomplete bool) (*Proje
 	if err != nil {
 		return nil, lines.withUnset(unreadable(file, err), options.Environment)
 	}
-	return &Project{loaded, root, lines}, nil
+	return &Project{loaded, root, lines, append(named, options.ConfigPaths...)}, nil
 }
 
 // isEmpty reports whether a Compose file has no content besides comments.

@@ -1,11 +1,15 @@
 package compose
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
+	"github.com/compose-spec/compose-go/v2/template"
 	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v3"
 
@@ -16,7 +20,7 @@ import (
 )
 
 // addReads gives the stack the files whose content these services get, and the secrets that the files can refer to.
-func (r *reader) addReads(stack *project.Stack, services []string) {
+func (r *reader) addReads(stack *project.Stack, services, named []string) {
 	add := func(service, path string) {
 		if info, err := os.Stat(path); err == nil && !info.IsDir() && info.Mode()&fs.ModeSocket == 0 && !isTimeZone(path) {
 			stack.Reads = append(stack.Reads, project.Read{Service: service, Path: path})
@@ -38,6 +42,11 @@ func (r *reader) addReads(stack *project.Stack, services []string) {
 		}
 		for _, config := range s.Configs {
 			add(name, r.project.Configs[config.Source].File)
+		}
+	}
+	for _, file := range named {
+		if !slices.ContainsFunc(stack.Reads, func(read project.Read) bool { return read.Path == file }) {
+			add("", file)
 		}
 	}
 	if d := stack.Postgres; d != nil {
@@ -65,29 +74,73 @@ func checkReadable(path string) error {
 	return nil
 }
 
-// checkNamedFiles is checkReadable for the files that the Compose files name by a plain path.
-func (l lines) checkNamedFiles() (err error) {
+// namedFiles returns the files that the Compose files name for compose-go to read, also those that these name. It
+// refuses one that cannot be read to its end.
+func (l lines) namedFiles(env types.Mapping) ([]string, error) {
+	n := naming{env: env, followed: map[[2]string]bool{}}
 	for _, f := range l.files {
-		nodes := []*yaml.Node{yamltree.Get(f.root, "include")}
-		for _, service := range yamltree.Pairs(yamltree.Get(f.root, "services")) {
-			for _, key := range []string{"env_file", "label_file", "extends"} {
-				nodes = append(nodes, yamltree.Get(service, key))
-			}
-		}
-		for _, node := range nodes {
-			if node == nil {
-				continue
-			}
-			walk(node, nil, func(scalar *yaml.Node) {
-				path := scalar.Value
-				if !filepath.IsAbs(path) {
-					path = filepath.Join(l.folder, path)
-				}
-				if err == nil {
-					err = checkReadable(path)
-				}
-			})
+		n.read(f.root, l.folder)
+	}
+	return n.files, n.err
+}
+
+type naming struct {
+	env      types.Mapping
+	files    []string
+	followed map[[2]string]bool
+	err      error
+}
+
+// read adds the files of a document whose paths start in a folder.
+func (n *naming) read(document *yaml.Node, folder string) {
+	for _, entry := range yamltree.Items(yamltree.Get(document, "include")) {
+		n.add(yamltree.Get(entry, "env_file"), folder)
+		files := n.add(cmp.Or(yamltree.Get(entry, "path"), entry), folder)
+		own := n.add(yamltree.Get(entry, "project_directory"), folder)
+		for _, file := range files {
+			inner := append(own, filepath.Dir(file))[0]
+			n.add(&yaml.Node{Kind: yaml.ScalarNode, Value: ".env"}, inner)
+			n.follow(file, inner)
 		}
 	}
-	return err
+	for _, service := range yamltree.Pairs(yamltree.Get(document, "services")) {
+		n.add(yamltree.Get(service, "env_file"), folder)
+		n.add(yamltree.Get(service, "label_file"), folder)
+		for _, file := range n.add(yamltree.Get(service, "extends", "file"), folder) {
+			n.follow(file, filepath.Dir(file))
+		}
+	}
+}
+
+func (n *naming) follow(file, folder string) {
+	place := [2]string{project.Resolve(file), project.Resolve(folder)}
+	if n.followed[place] || n.err != nil {
+		return
+	}
+	n.followed[place] = true
+	var document yaml.Node
+	if content, err := confined.ReadFile(file); err == nil { // compose-go reports a missing one
+		if n.err = yamltree.Unmarshal(content, &document); n.err == nil {
+			n.read(&document, folder)
+		}
+	}
+}
+
+// add adds the paths below a node, and returns them.
+func (n *naming) add(node *yaml.Node, folder string) (paths []string) {
+	if node == nil {
+		return nil
+	}
+	walk(node, nil, func(scalar *yaml.Node) {
+		path, _ := template.Substitute(scalar.Value, n.env.Resolve) // compose-go reports a wrong one
+		if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(path, "~") {
+			path = home + path[1:]
+		}
+		if !filepath.IsAbs(path) {
+			path = filepath.Join(folder, path)
+		}
+		paths, n.err = append(paths, path), cmp.Or(n.err, checkReadable(path))
+	})
+	n.files = append(n.files, paths...)
+	return paths
 }

@@ -108,7 +108,7 @@ func routesByLabel(image string) string {
 
 // isTimeZone reports whether a mount only passes on the time zone of the host, which some hosts keep elsewhere.
 func isTimeZone(source string) bool {
-	return source == "/etc/localtime" || source == "/etc/timezone" || strings.HasPrefix(source, "/usr/share/zoneinfo")
+	return source == "/etc/localtime" || source == "/etc/timezone" || project.Within("/usr/share/zoneinfo", source)
 }
 
 // named fills in a volume that the Compose file names, or one without a name. It returns false if the service does not

@@ -11,6 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/confined"
+	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/progress"
 	"github.com/paws360/pawskind/internal/snapshot"
@@ -28,6 +29,9 @@ func (k Keeper) ownerOf(data string) string {
 
 // Own notes which branch the present data belongs to.
 func (k Keeper) Own(branch string) error {
+	if err := install.Folders(k.Config.ClusterData(), nil); err != nil { // there need be no data yet
+		return err
+	}
 	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)
 	return errors.Join(confined.MkdirAll(folder, 0o755),
 		confined.WriteFile(filepath.Join(folder, ownerFile), []byte(branch+"\n"), 0o600))
