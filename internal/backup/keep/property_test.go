@@ -93,7 +93,8 @@ func (s server) catalogue() string {
 			LEFT JOIN pg_database d ON d.oid = setdatabase ORDER BY 1, 2`,
 		"SELECT parname, unnest(paracl)::text FROM pg_parameter_acl ORDER BY 1, 2")
 	for _, database := range []string{"shop", "template1", "a=b DATABASE 'c'"} {
-		text += s.sql(database, `SELECT oid::regclass::text, relowner::regrole, relrowsecurity, relacl IS NULL FROM pg_class
+		text += s.sql(database, `SELECT oid::regclass::text, relowner::regrole, relrowsecurity,
+					(SELECT count(*) FROM aclexplode(relacl) WHERE grantee <> relowner) FROM pg_class
 				WHERE relnamespace::regnamespace::text IN ('app', 'public') AND relname !~ '^pg_' ORDER BY 1`,
 			"SELECT extname FROM pg_extension ORDER BY 1", "SELECT policyname, roles FROM pg_policies",
 			"SELECT pubname, tablename FROM pg_publication_tables ORDER BY 2", "SELECT last_value FROM pg_sequences",

@@ -79,7 +79,7 @@ func TestWants_ListAllBeyondTheFolder(t *testing.T) {
 		"web reads HOME/key   ":      {"compose.yaml": web("volumes: ['/usr/share/zoneinfo/../../..HOME/key:/a']")},
 		"the project reads HOME/key ": {
 			"compose.yaml": "include: [a/a.yaml]\n" + web("tty: true"), "b.yaml": "services: {b: {image: a}}",
-			"a/a.yaml": "include: [{path: ../b.yaml, env_file: ../../home/key}]",
+			"a/a.yaml": "include: [{path: ../b.yaml, env_file: HOME/key}]",
 		},
 		"a reads HOME/key": {project.File: "apps: {a: {path: ., kind: node, seed: seed}}", "seed/1.sql": "->HOME/key"},
 		"db reads HOME/key": {"init/a.sql": "->HOME/key",
