@@ -102,7 +102,7 @@ var drivers = []driver{
 		NoTimeout:     {text: "set socketTimeout: 5000 (ioredis 5.4 or newer)"},
 	}},
 	{"node-redis", naming.Redis, node, regexp.MustCompile(`"redis"\s*:`), map[Cause]fix{
-		UnhandledError: {text: `add client.on("error", …)`},
+		UnhandledError: {text: `add client.on("error", …), and catch the error of each command`},
 		NoTimeout:      {text: "set socket.socketTimeout and pingInterval (node-redis 5 or newer)"},
 	}},
 	{"Django", naming.Postgres, python, regexp.MustCompile(`(?i)\bdjango\b`), map[Cause]fix{
