@@ -47,7 +47,7 @@ var defects = []defect{
 	{"node", "stale-read", "postgres", "lag", "stale-read", "reads-from-replica", "read from the leader", false},
 	{"node", "liveness", "postgres", "reset", "exited", "liveness-probe", "readiness probe", false},
 	{"django", "no-health-checks", "postgres", "reset", "dead-connection", "no-validation", "CONN_HEALTH_CHECKS", false},
-	{"django", "old-kombu", "redis", "reset", "not-recovered", "not-resumed", "Kombu", false},
+	{"django", "publish-retry", "redis", "lost-reply", "doubled", "blind-retry", "task_publish_retry", false},
 	{"python", "no-timeout", "postgres", "silence", "hung", "no-timeout", "Confirmed", false},
 	{"python", "readonly", "postgres", "read-only", "not-recovered", "stays-read-only", "25006", false},
 	{"python", "no-pre-ping", "postgres", "reset", "dead-connection", "no-validation", "pool_pre_ping", false},
@@ -170,7 +170,7 @@ func TestDrillApp(t *testing.T) {
 func (p *project) passes(t *testing.T, language string) {
 	flags, want := []string{"--requests", "orders.http", "--keep-data"}, 5
 	if language == "django" { // it has only the precautions against its two defects
-		flags, want = append(flags, "--kind", "reset"), 1
+		flags, want = append(flags, "--kind", "reset", "--kind", "lost-reply"), 2
 	}
 	app := p.drill(t, 0, flags...).App("app")
 	require.NotZero(t, app.Stored)

@@ -118,6 +118,7 @@ var drivers = []driver{
 	{"pg", naming.Postgres, []string{"Gemfile"}, regexp.MustCompile(`gem ["']pg["']`), libpq},
 	{"Celery", naming.Redis, python, regexp.MustCompile(`(?i)\bcelery\b`), map[Cause]fix{
 		DutyLost:    {text: "upgrade Kombu to 5.4 or newer"},
+		BlindRetry:  {text: "Celery sends a task again after an error: make it idempotent, or set task_publish_retry=False"},
 		NoKeepalive: {text: "set socket_timeout and socket_keepalive in broker_transport_options"},
 	}},
 	{"redis-py", naming.Redis, python, regexp.MustCompile(`(?i)\bredis\b`), map[Cause]fix{

@@ -11,7 +11,7 @@ services:
     depends_on: [db, cache]
   worker:
     profiles: [django]
-    build: {context: ./django, args: {DEFECT: "${DEFECT:-}"}}
+    build: ./django
     command: celery --app shop:jobs worker --concurrency 1
     environment: {DEFECT: "${DEFECT:-}", REDIS_URL: "redis://cache:6379"}
     depends_on: [cache]

@@ -18,6 +18,7 @@ settings.configure(
     }},
 )
 jobs = Celery(broker=os.environ["REDIS_URL"])
+jobs.conf.task_publish_retry = os.environ["DEFECT"] == "publish-retry"
 
 
 @jobs.task
