@@ -34,7 +34,7 @@ func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, 
 	if len(open) > 0 {
 		question := "This project wants more than its own folder:\n"
 		for _, want := range open {
-			question += "  - " + want.String() + "\n"
+			question += "  - " + want.String() + ".\n" // an error has it all in one line
 		}
 		if err := confirm(question + "Agree only if you trust its files. Continue?"); err != nil {
 			return err
