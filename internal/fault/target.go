@@ -189,6 +189,23 @@ func LeaderServices(env *v1alpha1.PawsEnvironment, database string) []string {
 	return names
 }
 
+// MovedNames returns the host names that a moved name gives a new address: the Services of a database's leader, and
+// their aliases with an underscore. The other aliases are in the hosts file of each app, and move with their address.
+func MovedNames(env *v1alpha1.PawsEnvironment, database string) []string {
+	services, aliases := LeaderServices(env, database), env.Spec.Postgres.Aliases
+	if database == naming.Redis {
+		aliases = env.Spec.Redis.Aliases
+	}
+	aliases = slices.Clone(aliases)
+	for _, r := range env.Spec.Routes {
+		if slices.Contains(services, naming.RouteService(r.Name)) {
+			aliases = append(aliases, r.Aliases...)
+		}
+	}
+	return append(ServiceHosts(env.Namespace, services),
+		slices.DeleteFunc(aliases, func(name string) bool { return !strings.Contains(name, "_") })...)
+}
+
 // ServiceHosts returns the host names of Services.
 func ServiceHosts(namespace string, services []string) (hosts []string) {
 	for _, name := range services {

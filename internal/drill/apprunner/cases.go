@@ -217,7 +217,7 @@ func (d *drill) inject(c appverdict.Case, apps []string, v view) error {
 		order.Action, order.Address = tap.Demote, d.agents.replicas[c.Database][0].Status.PodIP
 	case c.Kind == appverdict.MovedName:
 		order.Action, order.Address, on = tap.MoveName, leader.Status.PodIP, d.apps.podsOf(apps...)
-		order.Services = fault.ServiceHosts(d.env.Namespace, fault.LeaderServices(d.env, c.Database))
+		order.Services = fault.MovedNames(d.env, c.Database)
 	case c.Kind == appverdict.Lag:
 		order.Action, on = tap.Lag, d.agents.replicas[c.Database]
 	}

@@ -43,4 +43,5 @@ func TestMoveNames_CanBeUndone(t *testing.T) {
 		" # moved by pawskind\n127.0.0.1\tlocalhost\n# pawskind: 10.96.0.7\tdb\tpostgres\n10.96.0.77\tcache\n", moved)
 	require.Equal(t, moved, moveNames(moved, []string{"leader.shop.svc"}, old, "10.244.0.9"))
 	require.Equal(t, hosts, restoreNames(moved))
+	require.Contains(t, moveNames("", []string{"node_db"}, old, "10.244.0.9"), "10.244.0.9\tnode_db #")
 }

@@ -30,7 +30,7 @@ func (mover) apply(n *Node, m *marker, p pod) (string, string, error) {
 	if len(m.Fault.Peers) == 0 {
 		return "", "", errors.New("the database has no leader")
 	}
-	old, err := resolve4(m.Fault.Services)
+	old, err := resolve4(slices.DeleteFunc(slices.Clone(m.Fault.Services), isAlias))
 	if err == nil {
 		err = n.save(m)
 	}
@@ -77,6 +77,9 @@ func (mover) undo(n *Node, m *marker, pods map[string]pod) error {
 	return err
 }
 
+// isAlias reports whether a name is no Service. Only the pods of the environment can resolve it.
+func isAlias(name string) bool { return strings.Contains(name, "_") }
+
 func resolve4(names []string) (list []netip.Addr, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
@@ -94,6 +97,10 @@ func resolve4(names []string) (list []netip.Addr, err error) {
 func moveNames(hosts string, services []string, old []netip.Addr, address string) string {
 	var names []string
 	for _, service := range services { // such as patroni-leader.shop.svc
+		if isAlias(service) {
+			names = append(names, service)
+			continue
+		}
 		labels := strings.Split(service+".cluster.local", ".")
 		names = append(names, labels[0], strings.Join(labels[:2], "."), service, strings.Join(labels, "."))
 	}

@@ -69,7 +69,7 @@ func onNode(
 		if database, _, _ := strings.Cut(spec.Target, "/"); fault.ConcernsClients(spec.Kind) {
 			f.Database, f.Spared = database, status.SparedIPs
 		} else if spec.Kind == v1alpha1.FaultMovedName {
-			f.Services = fault.ServiceHosts(env.Namespace, fault.LeaderServices(env, database))
+			f.Services = fault.MovedNames(env, database)
 		}
 		if spec.AllProcesses {
 			f.Process = "" // kills the container's first process, which ends all others
