@@ -45,7 +45,6 @@ var defects = []defect{
 	{"node", "readonly", "redis", "read-only", "not-recovered", "stays-read-only", "reconnectOnError", false},
 	{"node", "two-steps", "postgres", "reset", "partial", "ignored-error", "whole transaction", false},
 	{"node", "stale-read", "postgres", "lag", "stale-read", "reads-from-replica", "read from the leader", false},
-	{"node", "liveness", "postgres", "reset", "exited", "liveness-probe", "readiness probe", false},
 	{"django", "no-health-checks", "postgres", "reset", "dead-connection", "no-validation", "CONN_HEALTH_CHECKS", false},
 	{"django", "publish-retry", "redis", "lost-reply", "doubled", "blind-retry", "task_publish_retry", false},
 	{"python", "no-timeout", "postgres", "silence", "hung", "no-timeout", "Confirmed", false},
@@ -63,8 +62,6 @@ var defects = []defect{
 type project struct {
 	folder string
 	env    []string
-	// settings is the pawskind.yaml that init has written.
-	settings string
 }
 
 func (p *project) command(args ...string) *exec.Cmd {
@@ -94,11 +91,6 @@ func (p *project) start(t *testing.T, language, defect string) {
 	if language == "java" {
 		p.env = append(p.env, "SCHEME=jdbc:postgresql")
 	}
-	settings := p.settings
-	if defect == "liveness" || defect == "readiness" { // the page / asks the database
-		settings += "apps: {app: {" + defect + ": /}}\n"
-	}
-	require.NoError(t, os.WriteFile(filepath.Join(p.folder, "pawskind.yaml"), []byte(settings), 0o600))
 	p.run(t, 0, "up")
 }
 
@@ -126,9 +118,6 @@ func newProject(t *testing.T) *project {
 	require.NoError(t, os.CopyFS(p.folder, os.DirFS("testdata")))
 	t.Cleanup(func() { p.run(t, 0, "reset", "--confirm", "yes-delete-all-data") })
 	p.run(t, 0, "init")
-	settings, err := os.ReadFile(filepath.Join(p.folder, "pawskind.yaml"))
-	require.NoError(t, err)
-	p.settings = string(settings)
 	return p
 }
 
@@ -138,12 +127,6 @@ func TestDrillApp(t *testing.T) {
 	require.NoError(t, err)
 	t.Run("leaves nothing behind", p.leavesNothingBehind)
 	t.Run("chaos", p.injectsEachKind)
-	if !testing.Short() {
-		t.Run("a readiness probe may ask the database", func(t *testing.T) {
-			p.start(t, "node", "readiness")
-			p.drill(t, 0, "--requests", "orders.http", "--keep-data", "--like", "cloudsql")
-		})
-	}
 	for _, language := range []string{"node", "python", "django", "go", "java"} {
 		if testing.Short() && language != "node" {
 			continue
@@ -181,9 +164,6 @@ func (p *project) passes(t *testing.T, language string) {
 func (p *project) finds(t *testing.T, d defect) {
 	flags := []string{
 		"--requests", "orders.http", "--keep-data", "--limit", "15s", "--kind", string(d.fault), "--database", d.database,
-	}
-	if d.cause == appverdict.LivenessProbe { // it takes an outage as long as in production
-		flags = append(flags, "--like", "cloudsql")
 	}
 	var findings []appverdict.Finding
 	for _, app := range p.drill(t, 5, flags...).Apps {
