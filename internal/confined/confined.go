@@ -4,6 +4,7 @@
 package confined
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/paws360/pawskind/internal/git"
 )
 
 // Local is the folder of generated files in a project.
@@ -21,6 +24,8 @@ const Local = ".local"
 var known struct {
 	sync.Mutex
 	projects []string
+	// moved are the links with which the user has moved a local folder or its data.
+	moved    []string
 	followed map[string][]string
 }
 
@@ -32,8 +37,28 @@ func Add(project string) {
 	for _, folder := range []string{filepath.Clean(project), real} {
 		if folder != "" && !slices.Contains(known.projects, folder) {
 			known.projects = append(known.projects, folder)
+			for _, link := range linksOfUser(folder) {
+				known.moved = append(known.moved, filepath.Join(folder, link))
+			}
 		}
 	}
+}
+
+// linksOfUser returns those of .local and .local/data that are links which git does not track. No clone has them.
+func linksOfUser(project string) (links []string) {
+	for _, name := range []string{Local, Local + "/data"} {
+		if _, err := os.Readlink(filepath.Join(project, name)); err != nil {
+			continue
+		}
+		if len(links) == 0 { // git does not look behind the first
+			out, _ := git.Command(context.Background(), project, "ls-files", "--others", "--", name).Output()
+			if string(out) != name+"\n" {
+				return nil
+			}
+		}
+		links = append(links, name)
+	}
+	return links
 }
 
 // Followed returns the files outside of a project that were read through its links.
@@ -49,6 +74,8 @@ type place struct {
 	project, inner string
 	// local is set if inner starts in the local folder.
 	local bool
+	// moved is the link of the user in which inner starts, if there is one.
+	moved string
 }
 
 // locate returns the place of a path in the innermost project, if it is in one.
@@ -65,11 +92,22 @@ func locate(path string) (p place, found bool) {
 			p.inner, p.local = strings.CutPrefix(inner, Local+"/")
 		}
 	}
+	for _, link := range known.moved {
+		if link == absolute {
+			return place{}, false
+		}
+		if inner, below := strings.CutPrefix(absolute, link+"/"); below && len(link) > len(p.project) {
+			p.moved, p.inner = link, inner
+		}
+	}
 	return p, p.project != ""
 }
 
 // open opens the folder that an access must not leave.
 func (p place) open() (*os.Root, error) {
+	if p.moved != "" {
+		return os.OpenRoot(p.moved)
+	}
 	root, err := os.OpenRoot(p.project)
 	if err != nil || !p.local {
 		return root, err

@@ -3,6 +3,7 @@ package confined
 import (
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -45,6 +46,23 @@ func TestChanges_FollowNoLinkOutOfTheProject(t *testing.T) {
 		entries, err := os.ReadDir(elsewhere)
 		require.NoError(t, err)
 		require.Len(t, entries, 1)
+	}
+}
+
+func TestLocalFolder_FollowsOnlyLinksThatTheUserMade(t *testing.T) {
+	for _, link := range []string{".local", ".local/data"} {
+		for script, want := range map[string]error{"git init -q": nil, "git init -q && git add .": errLink} {
+			project, elsewhere := t.TempDir(), t.TempDir()
+			require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(project, link)), 0o700))
+			require.NoError(t, os.Symlink(elsewhere, filepath.Join(project, link)))
+			require.NoError(t, os.Symlink(project, filepath.Join(elsewhere, "out")))
+			require.NoError(t, exec.Command("sh", "-c", `cd "$0" && `+script, project).Run())
+			Add(project)
+			require.ErrorIs(t, MkdirAll(filepath.Join(project, ".local/data"), 0o700), want, link)
+			require.ErrorIs(t, MkdirAll(filepath.Join(project, ".local/data/shop"), 0o700), want, link)
+			require.ErrorIs(t, WriteFile(filepath.Join(project, ".local/data/shop/a"), nil, 0o600), want, link)
+			require.ErrorIs(t, WriteFile(filepath.Join(project, link, "out/a"), nil, 0o600), errLink, link)
+		}
 	}
 }
 

@@ -47,7 +47,7 @@ func Mkdir(path string, mode fs.FileMode) error {
 
 // MkdirAll is os.MkdirAll.
 func MkdirAll(path string, mode fs.FileMode) error {
-	if p, found := locate(path); found {
+	if p, found := locate(path); found && p.moved == "" {
 		root := p.project
 		if p.local {
 			root = filepath.Join(root, Local)

@@ -55,7 +55,7 @@ var defects = []defect{
 	{"java", "no-timeout", "postgres", "silence", "hung", "no-timeout", "Confirmed", false},
 	{"java", "cached-address", "postgres", "moved-name", "not-recovered", "cached-address", "networkaddress", false},
 	{"java", "no-user-timeout", "redis", "silence", "hung", "no-timeout", "tcpUserTimeout", false},
-	{"java", "resend", "redis", "lost-reply", "doubled", "blind-retry", "replayFilter", false},
+	{"java", "resend", "redis", "lost-reply", "doubled", "blind-retry", "REJECT_COMMANDS", false},
 }
 
 // project is a copy of testdata with its cluster.

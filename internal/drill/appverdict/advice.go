@@ -84,9 +84,10 @@ var drivers = []driver{
 		NoKeepalive:   {text: "set socketTimeout, and send SELECT 1 on this connection every few seconds"},
 	}},
 	{"Lettuce", naming.Redis, java, regexp.MustCompile(`lettuce|starter-data-redis`), map[Cause]fix{
-		NoTimeout:     {text: "set tcpUserTimeout and keepAlive in SocketOptions (Lettuce 6.3 or newer, with epoll)"},
-		NoKeepalive:   {text: "set tcpUserTimeout and keepAlive in SocketOptions (Lettuce 6.3 or newer, with epoll)"},
-		BlindRetry:    {text: "Lettuce repeats commands after it reconnects: set a replayFilter in ClientOptions"},
+		NoTimeout:   {text: "set tcpUserTimeout and keepAlive in SocketOptions (Lettuce 6.3 or newer, with epoll)"},
+		NoKeepalive: {text: "set tcpUserTimeout and keepAlive in SocketOptions (Lettuce 6.3 or newer, with epoll)"},
+		BlindRetry: {text: "Lettuce repeats commands after it reconnects: set disconnectedBehavior(REJECT_COMMANDS) in " +
+			"ClientOptions (6.7 or newer). A replayFilter does not stop commands that were sent"},
 		CachedAddress: {text: dnsCache},
 	}},
 	{"node-postgres", naming.Postgres, node, regexp.MustCompile(`"pg"\s*:`), map[Cause]fix{

@@ -6,7 +6,7 @@
   <dependencies>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.7</version></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.0</version></dependency>
-    <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>6.6.0.RELEASE</version></dependency>
+    <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>6.7.1.RELEASE</version></dependency>
     <dependency>
       <groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId>
       <version>4.1.118.Final</version><classifier>linux-x86_64</classifier>

@@ -58,7 +58,7 @@ public class App {
         }
         var options = ClientOptions.builder().socketOptions(socket.build());
         if (!has("resend")) {
-            options.replayFilter(command -> true);
+            options.disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS);
         }
         client = RedisClient.create(
             ClientResources.builder().addressResolverGroup(DefaultAddressResolverGroup.INSTANCE).build(),
