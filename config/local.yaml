@@ -330,6 +330,11 @@ spec:
                           description: Privileged gives the app all rights on its
                             node. The namespace must allow it.
                           type: boolean
+                        probes:
+                          description: |-
+                            Probes gives the container the startup, readiness and liveness probes of the
+                            app's health. They take the place of those of HealthCheck.
+                          type: boolean
                         readOnly:
                           description: ReadOnly makes the root file system read-only.
                           type: boolean

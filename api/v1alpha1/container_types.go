@@ -54,6 +54,11 @@ type AppContainerSpec struct {
 	// +optional
 	HealthCheck *AppHealthCheckSpec `json:"healthCheck,omitempty"`
 
+	// Probes gives the container the startup, readiness and liveness probes of the
+	// app's health. They take the place of those of HealthCheck.
+	// +optional
+	Probes bool `json:"probes,omitempty"`
+
 	// Hostname is the name that the app sees as its own.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$`

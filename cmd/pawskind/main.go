@@ -38,13 +38,7 @@ func main() {
 		signals = append(signals, syscall.SIGHUP)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
-	terminated := make(chan os.Signal, 1)
-	signal.Notify(terminated, syscall.SIGTERM)
-	go func() {
-		<-terminated
-		time.Sleep(terminationLimit)
-		os.Exit(problem.ExitInterrupted)
-	}()
+	exitAfterSIGTERM(terminationLimit)
 	err := run(ctx, os.Args[1:])
 	stop()
 	var status problem.Status
@@ -52,6 +46,17 @@ func main() {
 		os.Exit(int(status))
 	}
 	os.Exit(problem.Exit(err))
+}
+
+// exitAfterSIGTERM ends the process a while after SIGTERM, also if the command ignores its context.
+func exitAfterSIGTERM(limit time.Duration) {
+	terminated := make(chan os.Signal, 1)
+	signal.Notify(terminated, syscall.SIGTERM)
+	go func() {
+		<-terminated
+		time.Sleep(limit)
+		os.Exit(problem.ExitInterrupted)
+	}()
 }
 
 // run runs the command line and prints errors.

@@ -155,6 +155,9 @@ func appContainer(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec) *coreac.C
 				WithPeriodSeconds(interval).WithTimeoutSeconds(cmp.Or(check.TimeoutSeconds, 30)).
 				WithFailureThreshold(cmp.Or(check.Retries, 3)))
 	}
+	if c.Probes {
+		addProbes(container, app)
+	}
 	return container
 }
 

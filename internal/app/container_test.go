@@ -70,6 +70,19 @@ func TestContainer_ChecksHealthWithoutRestarts(t *testing.T) {
 	require.Greater(t, web.StartupProbe.FailureThreshold, int32(1_000_000), "kubelet restarts the container after that")
 }
 
+func TestContainer_HasTheProbesThatItAsksFor(t *testing.T) {
+	app := v1alpha1.AppSpec{
+		Port: 80, Health: v1alpha1.AppHealthSpec{ReadinessPath: HealthProcess, LivenessPath: "/health/live"},
+		Container: &v1alpha1.AppContainerSpec{},
+	}
+	require.Nil(t, containerOf(t, app).Containers[0].LivenessProbe, "the resource has this path by default")
+	app.Container.Probes = true
+	web := containerOf(t, app).Containers[0]
+	require.Equal(t, "/health/live", web.LivenessProbe.HTTPGet.Path)
+	require.NotNil(t, web.StartupProbe, "a slow start is no failure")
+	require.Nil(t, web.ReadinessProbe)
+}
+
 func TestContainer_TakesCommandsLiterally(t *testing.T) {
 	spec := containerOf(t, v1alpha1.AppSpec{
 		Command: []string{"sh", "-c", "echo $(hostname) $$"}, Container: &v1alpha1.AppContainerSpec{},

@@ -141,6 +141,7 @@ func podSpec(
 		spec.WithHostAliases(coreac.HostAlias().WithIP(h.IP).WithHostnames(h.Names...))
 	}
 	container := coreac.Container()
+	addProbes(container, app)
 	if app.WorkingDir != "" {
 		container.WithWorkingDir(app.WorkingDir)
 	}
@@ -160,13 +161,22 @@ func podSpec(
 			WithPorts(coreac.ContainerPort().WithName("http").WithContainerPort(app.Port)).
 			WithSecurityContext(pods.ContainerSecurityContext()).
 			WithResources(pods.Resources(app.Resources, "500m", "512Mi", "256Mi")).
-			WithVolumeMounts(append(mounts, trustMount)...).
-			// A JVM can take minutes to start on a busy laptop.
-			WithStartupProbe(probe(app, cmp.Or(app.Health.StartupPath, app.Health.ReadinessPath), 1, 300)).
-			// A failover takes less than three periods. So the app stays in its Service, and does not return
-			// later than the database.
-			WithReadinessProbe(probe(app, app.Health.ReadinessPath, 3, 3)).
-			WithLivenessProbe(probe(app, app.Health.LivenessPath, 10, 6)))
+			WithVolumeMounts(append(mounts, trustMount)...))
+}
+
+// addProbes gives a container those of its probes that ask for more than a running process.
+func addProbes(container *coreac.ContainerApplyConfiguration, app v1alpha1.AppSpec) {
+	h := app.Health
+	// A JVM can take minutes to start on a busy laptop.
+	startup := cmp.Or(probe(app, cmp.Or(h.StartupPath, h.ReadinessPath), 1, 300), container.StartupProbe)
+	liveness := probe(app, h.LivenessPath, 10, 6)
+	if startup == nil && app.Container != nil {
+		startup = probe(app, h.LivenessPath, 1, 300)
+	}
+	container.WithStartupProbe(startup).WithLivenessProbe(liveness)
+	// A failover takes less than three periods. So the app stays in its Service, and does not return later than the
+	// database.
+	container.WithReadinessProbe(cmp.Or(probe(app, h.ReadinessPath, 3, 3), container.ReadinessProbe))
 }
 
 // securityContext runs the app as the user of its image.

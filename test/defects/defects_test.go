@@ -127,6 +127,9 @@ func TestDrillApp(t *testing.T) {
 	require.NoError(t, err)
 	t.Run("leaves nothing behind", p.leavesNothingBehind)
 	t.Run("chaos", p.injectsEachKind)
+	if !testing.Short() {
+		t.Run("liveness", func(t *testing.T) { p.findsDeepLiveness(t, runs) })
+	}
 	for _, language := range []string{"node", "python", "django", "go", "java"} {
 		if testing.Short() && language != "node" {
 			continue
@@ -175,6 +178,24 @@ func (p *project) finds(t *testing.T, d defect) {
 		assert.Equal(t, fmt.Sprint(d.kind, " ", d.cause), fmt.Sprint(f.Kind, " ", f.Cause))
 		assert.Contains(t, f.Text(), d.fix)
 	}
+}
+
+// findsDeepLiveness tries a liveness probe that asks the database, and one that does not. That takes a long outage.
+func (p *project) findsDeepLiveness(t *testing.T, runs int) {
+	file := filepath.Join(p.folder, "pawskind.yaml")
+	config, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(file, []byte(string(config)+"apps:\n  app: {liveness: /live}\n"), 0o644))
+	defer func() { require.NoError(t, os.WriteFile(file, config, 0o644)) }()
+	flags := []string{"--requests", "orders.http", "--keep-data", "--like", "cloudsql", "--kind", "reset"}
+	p.start(t, "node", "deep-liveness")
+	for range runs {
+		findings := p.drill(t, 5, flags...).App("app").Findings
+		require.Len(t, findings, 1)
+		require.Equal(t, appverdict.LivenessProbe, findings[0].Cause)
+	}
+	p.start(t, "node", "")
+	p.drill(t, 0, flags...)
 }
 
 // leavesNothingBehind interrupts a drill at its first case. It also checks that reads alone do not pass.

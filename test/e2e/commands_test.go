@@ -117,3 +117,16 @@ func keep(t *testing.T, name string, content []byte) {
 	require.NoError(t, os.MkdirAll(folder, 0o755))
 	require.NoError(t, os.WriteFile(filepath.Join(folder, name), content, 0o644))
 }
+
+// changeConfig replaces a text in the project's pawskind.yaml. The returned function, or the test's end, puts it back.
+func changeConfig(t *testing.T, from, to string) (restore func()) {
+	t.Helper()
+	file := filepath.Join(home, "pawskind.yaml")
+	before, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Contains(t, string(before), from)
+	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(string(before), from, to, 1)), 0o644))
+	restore = func() { require.NoError(t, os.WriteFile(file, before, 0o644)) }
+	t.Cleanup(restore)
+	return restore
+}

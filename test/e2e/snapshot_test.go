@@ -128,8 +128,12 @@ func TestSnapshot_FollowsTheBranch(t *testing.T) {
 		require.NoError(t, database(t).QueryRow(t.Context(), "SELECT to_regclass('of_feature') IS NOT NULL").Scan(&found))
 		return found
 	}
+	restore := changeConfig(t, "BACKEND_URL:", "OF_THE_BRANCH: a\n            BACKEND_URL:")
 	git("checkout", "--quiet", "main")
 	require.False(t, has())
+	require.NotContains(t, kubectl(t, "-n", "paws360", "get", "deployments", "-o", "yaml"), "OF_THE_BRANCH",
+		"the hook applies no file of a branch")
+	restore()
 	git("checkout", "--quiet", "feature")
 	require.True(t, has())
 	git("checkout", "--quiet", "main")

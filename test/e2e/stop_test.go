@@ -10,6 +10,10 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/local/datadir"
+	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 // A paused stack continues where it was, and a failover works again soon after.
@@ -52,6 +56,19 @@ func TestAnotherProjectsClusterIsLeftAlone(t *testing.T) {
 		require.Contains(t, r.all(), "belongs to another project", "%v", words)
 	}
 	healthy(t, longTimeout)
+}
+
+// A node without a record can be that of a cluster which another project is creating.
+func TestUp_LeavesTheIncompleteClusterOfAnotherProject(t *testing.T) {
+	in(t, apart)
+	const name = clusterName + "-incomplete"
+	image := datadir.NewestImage(t.Context(), &engine.Engine{Kind: engineName}, "toolbox")
+	created := command(t, home, nil, engineName, "create", "--name", name+"-control-plane", "--label",
+		"io.x-k8s.kind.cluster="+name, "--volume", t.TempDir()+":"+cluster.DataPath, image, "true")
+	require.Zero(t, created.code, created.all())
+	defer func() { require.Zero(t, command(t, home, nil, engineName, "rm", name+"-control-plane").code) }()
+	r := command(t, t.TempDir(), nil, filepath.Join(checkout, "bin/pawskind"), "up", "--yes", "--name", name)
+	require.Contains(t, r.all(), "belongs to another project")
 }
 
 const testValue = "kept-over-restarts"

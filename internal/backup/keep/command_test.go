@@ -2,6 +2,8 @@ package keep
 
 import (
 	"errors"
+	"fmt"
+	"os"
 	"path/filepath"
 	"testing"
 	"time"
@@ -9,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/backup"
+	"github.com/paws360/pawskind/internal/local/images"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/project"
@@ -68,4 +71,23 @@ func TestOwn_LeavesTheBackupsOfOtherClusters(t *testing.T) {
 	require.Equal(t, []string{"of-a", "format-1"}, backup.Names(k.own(list)))
 	require.NoError(t, install.Folders(filepath.Join(config.DataDir, "b"), nil))
 	require.Equal(t, []string{"of-a"}, backup.Names(k.own(list)))
+}
+
+func TestImage_IsThatOfThisCheckout(t *testing.T) {
+	programs, name := t.TempDir(), images.Postgres(images.DefaultPostgres, false)
+	docker := fmt.Sprintf("#!/bin/sh\ncase $* in info*) echo '{\"ServerVersion\": \"28\"}';; *ls*) echo %s:newer;; esac\n",
+		images.Repository(name))
+	require.NoError(t, os.WriteFile(filepath.Join(programs, "docker"), []byte(docker), 0o755))
+	t.Setenv("PATH", programs+":"+os.Getenv("PATH"))
+	checkout, err := filepath.Abs("../../..")
+	require.NoError(t, err)
+	config, err := project.Load(t.TempDir(), nil, map[string]string{"provider": "docker", "source": checkout})
+	require.NoError(t, err)
+	image, err := images.Find(name)
+	require.NoError(t, err)
+	want, err := images.Ref(checkout, image)
+	require.NoError(t, err)
+	got, err := Keeper{Workspace: &workspace.Workspace{Config: config}}.image(t.Context(), name)
+	require.NoError(t, err)
+	require.Equal(t, want, got.Ref)
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/local/engine"
 )
 
 func TestSplit_KeepsTheUsedImagesAndThoseOfOtherCheckouts(t *testing.T) {
@@ -93,4 +95,14 @@ func TestRemove_ContinuesAfterAnError(t *testing.T) {
 	interrupt()
 	require.ErrorIs(t, Remove(ctx, items), context.Canceled)
 	require.Len(t, removed, 2)
+}
+
+func TestBuilds_LeavesImagesWithoutANameToTheUser(t *testing.T) {
+	programs := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(programs, "docker"), []byte("#!/bin/sh\necho sha256:1 5\n"), 0o755))
+	t.Setenv("PATH", programs)
+	items, err := Finder{engine: &engine.Engine{Kind: "docker"}}.builds(t.Context())
+	require.NoError(t, err)
+	require.Len(t, items, 1)
+	require.False(t, items[0].Removable, "one can be the result of docker commit")
 }

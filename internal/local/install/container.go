@@ -53,6 +53,7 @@ func containerSpec(a project.App, stack project.Stack, root string) v1alpha1.App
 			ReadOnly: c.ReadOnly, NoNewPrivileges: c.NoNewPrivileges, DropCapabilities: c.DropCapabilities,
 			Restart: v1alpha1.RestartPolicy(c.Restart), HealthCheck: healthCheck(c.HealthCheck), Hostname: c.Hostname,
 			TTY: c.TTY, Stdin: c.Stdin, StopSeconds: c.StopSeconds, Init: c.Init, Sysctls: c.Sysctls, Started: c.Started,
+			Probes: a.Readiness+a.Startup+a.Liveness != "",
 			Mounts: append(appMounts(a, root), covers(c.Volumes, root, stack.Private)...),
 		},
 	}

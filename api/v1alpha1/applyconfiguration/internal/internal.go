@@ -120,6 +120,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: privileged
       type:
         scalar: boolean
+    - name: probes
+      type:
+        scalar: boolean
     - name: readOnly
       type:
         scalar: boolean

@@ -76,7 +76,7 @@ http.createServer(async (request, response) => {
   try {
     if (request.url.startsWith("/orders/")) await order(request.url.slice(8));
     else if (request.url === "/visits") await redis.incr("visits");
-    else await pool.query("SELECT 1");
+    else if (request.url !== "/live" || has("deep-liveness")) await pool.query("SELECT 1");
     response.statusCode = request.method === "POST" ? 201 : 200;
   } catch (error) {
     log(error);

@@ -32,6 +32,9 @@ type AppContainerSpecApplyConfiguration struct {
 	// HealthCheck is a command that succeeds while the app works. It never restarts
 	// the app.
 	HealthCheck *AppHealthCheckSpecApplyConfiguration `json:"healthCheck,omitempty"`
+	// Probes gives the container the startup, readiness and liveness probes of the
+	// app's health. They take the place of those of HealthCheck.
+	Probes *bool `json:"probes,omitempty"`
 	// Hostname is the name that the app sees as its own.
 	Hostname *string `json:"hostname,omitempty"`
 	// TTY gives the app a terminal, Stdin an open standard input.
@@ -148,6 +151,14 @@ func (b *AppContainerSpecApplyConfiguration) WithRestart(value apiv1alpha1.Resta
 // If called multiple times, the HealthCheck field is set to the value of the last call.
 func (b *AppContainerSpecApplyConfiguration) WithHealthCheck(value *AppHealthCheckSpecApplyConfiguration) *AppContainerSpecApplyConfiguration {
 	b.HealthCheck = value
+	return b
+}
+
+// WithProbes sets the Probes field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Probes field is set to the value of the last call.
+func (b *AppContainerSpecApplyConfiguration) WithProbes(value bool) *AppContainerSpecApplyConfiguration {
+	b.Probes = &value
 	return b
 }
 
