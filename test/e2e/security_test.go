@@ -226,6 +226,7 @@ exec redis-cli -e --no-auth-warning --user paws360 -h "$POD_NAME.redis" "${tls[@
 	result := runDrill(t, "redis-kill")
 	require.Equal(t, drill.Passed, result.Verdict)
 	healthy(t, time.Minute)
+	drillBackend(t, "redis")
 	runAttackMatrix(t)
 	switchTLS(false)
 	runAttackMatrix(t)
