@@ -45,7 +45,7 @@ spec:
     spec:
       containers:
         - name: patroni
-          image: ghcr.io/zalando/spilo-17:4.0-p3
+          image: ghcr.io/zalando/spilo-17:4.1-p1
           command: [patroni, /etc/patroni/patroni.yml]
           env:
             - {name: PATRONI_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

@@ -45,6 +45,7 @@ func (ui *UI) printDiff(out io.Writer, r DiffResult, all bool) {
 	if len(r.Unread) > 0 {
 		say("%s of %s. What it sets is unknown:", ui.paint(yellow, "NOT READ"), r.Target)
 		printUnread(say, r.Unread)
+		say("  To compare with its cluster instead: pawskind diff CONTEXT/NAMESPACE, or pawskind parity lock")
 		say("")
 	}
 	if r.Compared() {
@@ -72,10 +73,13 @@ func (ui *UI) printDiff(out io.Writer, r DiffResult, all bool) {
 	if len(r.Unknown) > 0 {
 		say("Unknown: %s", byComponent(r.Unknown))
 	}
+	if len(r.Unclassified) > 0 && !all {
+		say("Not compared, because no rule knows them: %d. Show them: pawskind diff --all", len(r.Unclassified))
+	}
 	for _, note := range r.Notes {
 		say("%s", note)
 	}
-	say("%s Parity %s", ui.verdict(r.Score), r.Score)
+	say("%s Parity %s%s", ui.verdict(r.Report), r.Score, despite(r.Report))
 }
 
 // printUnread shows what was not read. Places with the same reason share a line.
@@ -97,12 +101,23 @@ func printUnread(say func(string, ...any), list []parity.Unread) {
 	}
 }
 
-// verdict returns the mark of a score: a tick only if it is high enough whatever the unknown facts are.
-func (ui *UI) verdict(s parity.Score) string {
+// despite returns why a score that is high enough gets no tick, or "".
+func despite(r parity.Report) string {
 	switch {
-	case s.Passes():
+	case !r.Score.Passes() || r.Matches():
+		return ""
+	case r.Differs():
+		return "; but a difference is critical"
+	}
+	return "; but not all was read"
+}
+
+// verdict returns the mark of a report: a tick only if all was read, and no difference is critical.
+func (ui *UI) verdict(r parity.Report) string {
+	switch {
+	case r.Matches():
 		return ui.paint(green, ui.Symbol("✓", "OK"))
-	case s.Fails():
+	case r.Differs():
 		return ui.paint(red, ui.Symbol("✗", "FAIL"))
 	}
 	return ui.paint(yellow, ui.Symbol("?", "UNKNOWN"))
@@ -309,5 +324,5 @@ func writeGitHub(out io.Writer, r DiffResult) {
 	for _, f := range counting(r) {
 		annotate(kinds[f.Severity], f.Target.Source, "Differs from "+r.Target, summary(f))
 	}
-	_, _ = fmt.Fprintf(out, "Parity %s\n", r.Score)
+	_, _ = fmt.Fprintf(out, "Parity %s%s\n", r.Score, despite(r.Report))
 }

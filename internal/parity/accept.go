@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -31,6 +32,36 @@ func splitAcceptances(entries []Acceptance) (settings, measures []Acceptance) {
 		}
 	}
 	return settings, measures
+}
+
+// unreadPrefix begins entries that accept a file which is not read.
+const unreadPrefix = "unread."
+
+// withoutAccepted returns the target without the unread files that entries accept, the other entries, and notes. If
+// anything stays unread, it can have a Redis.
+func withoutAccepted(target *Facts, entries []Acceptance, now time.Time) (*Facts, []Acceptance, []string) {
+	var files []Finding
+	for _, u := range target.Unread {
+		file, _, _ := strings.Cut(u.Source, ":")
+		files = append(files, Finding{Fact: unreadPrefix + file})
+	}
+	isFile := func(a Acceptance) bool { return strings.HasPrefix(a.Fact, unreadPrefix) }
+	ofFiles := slices.DeleteFunc(slices.Clone(entries), func(a Acceptance) bool { return !isFile(a) })
+	files, notes := accept(files, ofFiles, now)
+	rest := *target
+	rest.Unread = nil
+	for i, u := range target.Unread {
+		if files[i].Accepted == "" {
+			rest.Unread = append(rest.Unread, u)
+		} else {
+			notes = append(notes, fmt.Sprintf("Not read, and accepted: %s (%s)", u.Source, files[i].Accepted))
+		}
+	}
+	if len(rest.Unread) > 0 && !rest.Describes("redis") {
+		isRedis := func(component string) bool { return component == "redis" || component == "sentinel" }
+		rest.Absent = slices.DeleteFunc(slices.Clone(rest.Absent), isRedis)
+	}
+	return &rest, slices.DeleteFunc(slices.Clone(entries), isFile), notes
 }
 
 // accept marks the accepted findings. The notes report entries that are expired, about to expire, refused or unused.

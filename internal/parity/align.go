@@ -95,10 +95,9 @@ func counterparts(theirs, ours []string) map[string]string {
 		}
 		var matches []string
 		for _, other := range theirs {
-			contained := slices.DeleteFunc(strings.Split(other, "-"), func(word string) bool {
-				return !slices.Contains(ours, word) || slices.Contains(theirs, word)
-			})
-			if !slices.Contains(ours, other) && slices.Equal(contained, []string{name}) {
+			if !slices.Contains(ours, other) && hasWords(other, name) && !slices.ContainsFunc(ours, func(rival string) bool {
+				return hasWords(other, rival) && !hasWords(name, rival) && !slices.Contains(theirs, rival)
+			}) {
 				matches = append(matches, other)
 			}
 		}
@@ -108,3 +107,6 @@ func counterparts(theirs, ours []string) map[string]string {
 	}
 	return names
 }
+
+// hasWords reports whether a name has another one between its hyphens.
+func hasWords(name, part string) bool { return strings.Contains("-"+name+"-", "-"+part+"-") }

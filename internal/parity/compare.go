@@ -33,6 +33,8 @@ type Report struct {
 	Notes []string `json:"notes,omitempty"`
 
 	options Options
+	// open is set if a file or an object was not read. Any fact can be in it.
+	open bool
 	// unknown counts the unknown facts by severity and by part of the score.
 	unknown map[Severity]int
 	missing map[part]int
@@ -40,6 +42,8 @@ type Report struct {
 
 // Compare compares an environment with its target.
 func Compare(here, target *Facts, o Options) Report {
+	settings, _ := splitAcceptances(o.Accept)
+	target, settings, accepted := withoutAccepted(target, settings, o.Now)
 	c := comparison{here: here, target: target, rules: o.Rules, severities: map[Severity]int{}, parts: map[part]int{}}
 	for _, key := range c.keys() {
 		c.compare(key)
@@ -50,8 +54,9 @@ func Compare(here, target *Facts, o Options) Report {
 		Target: target.Name, Equal: c.equal, Unknown: c.unknown, Unclassified: c.unclassified,
 		Unread: c.unreadParts(), options: o, unknown: c.severities, missing: c.parts,
 	}
-	settings, _ := splitAcceptances(o.Accept)
+	r.open = len(target.Unread)+len(here.Unread) > 0
 	r.Findings, r.Notes = accept(c.different, settings, o.Now)
+	r.Notes = append(r.Notes, accepted...)
 	slices.SortStableFunc(r.Findings, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Fact, b.Fact))
 	})
@@ -79,8 +84,17 @@ func (r Report) Compared() bool {
 
 // CanHide reports whether differences of this severity can be in what is not known.
 func (r Report) CanHide(s Severity) bool {
-	return !r.Compared() || r.unknown[s] > 0 && (len(r.Unread) > 0 || !r.Score.Passes())
+	return r.open || !r.Compared() || r.unknown[s] > 0 && (len(r.Unread) > 0 || !r.Score.Passes())
 }
+
+// Open reports whether a file or an object was not read. The score then says nothing about it.
+func (r Report) Open() bool { return r.open }
+
+// Differs reports whether the environment is certainly not production-like.
+func (r Report) Differs() bool { return r.Score.Fails() || r.Count(Critical) > 0 }
+
+// Matches reports whether the environment is certainly production-like.
+func (r Report) Matches() bool { return !r.Differs() && r.Score.Passes() && len(r.Unread) == 0 }
 
 func rank(f Finding) int {
 	order := slices.Index([]Severity{Critical, Warning, Info}, f.Severity)
@@ -183,6 +197,13 @@ func (c *comparison) implied(key string) (Fact, state) {
 	switch {
 	case strings.HasSuffix(key, ".present"): // an app that only the target has
 		return Fact{Key: key, Value: "0"}, known
+	case key == PoolMode:
+		for _, fact := range c.here.Facts { // of a PgBouncer among the apps
+			if IsVariable(fact.Key) && strings.HasSuffix(fact.Key, "POOL_MODE") {
+				return fact, known
+			}
+		}
+		return Fact{Key: key, Value: "session", Source: "no pooler"}, known
 	case strings.HasSuffix(key, ".servers"):
 		return Fact{Key: key, Value: "1"}, known
 	case strings.HasPrefix(key, SharedVariable), IsVariable(key) && slices.Contains(c.here.Complete, Component(key)):
@@ -206,6 +227,12 @@ func (c *comparison) addUnknown(rule Rule) {
 // unreadParts returns what the readers could not read, and the facts without a usable value.
 func (c *comparison) unreadParts() []Unread {
 	all := slices.Concat(c.target.Unread, c.here.Unread, c.unread)
+	for _, names := range [][2]string{{"postgres", "PostgreSQL"}, {"redis", "Redis"}} {
+		component, product := names[0], names[1]
+		if len(c.target.Unread) == 0 && !c.target.Describes(component) && !slices.Contains(c.target.Absent, component) {
+			all = append(all, Unread{c.target.Name, "no file describes its " + product})
+		}
+	}
 	for i, u := range all {
 		all[i].Reason = c.target.hideKnown(u.Reason)
 	}
@@ -232,6 +259,9 @@ func absentNote(target *Facts) string {
 		return ""
 	}
 	slices.Sort(names)
+	if len(target.Unread) > 0 {
+		return "Not compared, because the servers that were read have none: " + strings.Join(names, ", ")
+	}
 	return "Not compared, because they do not exist in " + target.Name + ": " + strings.Join(names, ", ")
 }
 

@@ -77,11 +77,13 @@ func TestCompare_ReportsMembersThatDiffer(t *testing.T) {
 func TestCompare_AcceptsProportionalLimits(t *testing.T) {
 	here := facts(map[string]string{"postgres.memory": "1Gi", "redis.memory": "256Mi", "etcd.memory": "512Mi"})
 	target := facts(map[string]string{"postgres.memory": "4Gi", "redis.memory": "1Gi", "etcd.memory": "2Gi"})
-	require.Empty(t, compare(here, target).Findings)
+	require.Zero(t, compare(here, target).Count(Warning))
+	require.Empty(t, compare(here, target).Equal)
+	require.Equal(t, 3, compare(target, here).Count(Warning), "what runs here can be killed there")
 
 	target.Set(Fact{Key: "redis.memory", Value: "4Gi"})
 	report := compare(here, target)
-	require.Len(t, report.Findings, 1)
+	require.Equal(t, 1, report.Count(Warning))
 	require.Equal(t, "redis.memory", report.Findings[0].Fact)
 }
 

@@ -26,6 +26,9 @@ type Fact struct {
 	Unread string `json:"unread,omitempty"`
 }
 
+// PoolMode is the fact with the mode of a connection pooler in front of PostgreSQL.
+const PoolMode = "pooler.mode"
+
 // Unread is a part of a source that could not be read. Facts from it are unknown, never equal.
 type Unread struct {
 	Source string `json:"source"`

@@ -43,14 +43,18 @@ func (c *comparison) checkFactors(group []Finding) {
 			c.equal = append(c.equal, f)
 		case factors[i] == 0: // one of them has no limit
 			c.different = append(c.different, f)
-		default:
-			usual := known[(len(known)-1)/2]
-			if factors[i] > usual*spread || factors[i] < usual/spread {
-				f.Impact += fmt.Sprintf(" The others have %s of the target's.", percent(usual))
-				c.different = append(c.different, f)
-				continue
+		case factors[i] > 1:
+			if factors[i] <= spread {
+				f.Accepted = "it is at most 20 % larger"
 			}
-			c.equal = append(c.equal, f)
+			c.different = append(c.different, f)
+		default:
+			if usual := known[(len(known)-1)/2]; factors[i] > usual*spread || factors[i] < usual/spread {
+				f.Impact += fmt.Sprintf(" The others have %s of the target's.", percent(usual))
+			} else {
+				f.Accepted = "limits may be smaller here by one common factor"
+			}
+			c.different = append(c.different, f)
 		}
 	}
 }

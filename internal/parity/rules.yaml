@@ -57,6 +57,12 @@
   type: number
   fix: none
   facts: {postgres.servers: , redis.servers: }
+- impact: Behind a pooler in transaction mode, SET, LISTEN, prepared statements and advisory locks do not outlive a transaction.
+  severity: warning
+  type: text
+  fix: none
+  remedy: Run the same PgBouncer among your apps, and connect them through it
+  facts: {pooler.mode: }
 - impact: An application of the target does not run here, so its effects are not tested.
   severity: warning
   type: number
@@ -398,7 +404,7 @@
 - impact: Logs contain more or less.
   severity: info
   type: text
-  accepted: logs may be more detailed here
+  accepted: logs may differ in detail
   facts:
     postgres.setting.log_min_duration_statement: -1
     postgres.setting.log_statement: none
@@ -580,12 +586,12 @@
 - impact: The application is built for development, or restarts by itself.
   severity: info
   type: text
-  accepted: development tools may run here
+  accepted: development tools may differ
   facts: {"app.*.env.NODE_ENV": production, "app.*.env.SPRING_DEVTOOLS_*": }
 - impact: Logs contain more or less.
   severity: info
   type: text
-  accepted: logs may be more detailed here
+  accepted: logs may differ in detail
   facts: {"app.*.env.LOG_LEVEL*": , "app.*.env.LOGGING_LEVEL*": , "app.*.env.*_LOG_LEVEL": , "app.*.env.DEBUG": }
 - impact: A feature is on in one of the environments only.
   severity: warning

@@ -107,7 +107,7 @@ var registry = map[Code]Entry{
 			"pawskind parity lock CONTEXT/NAMESPACE"},
 	TargetInvalid: {"PARITY", ExitValidation,
 		"The description of staging or production cannot be read.",
-		"Fix the named line"},
+		"Correct what the message names, or write the facts of its cluster: pawskind parity lock CONTEXT/NAMESPACE"},
 	Drift: {"PARITY", ExitGeneral,
 		"The environment differs from its target by more than --fail-on allows.",
 		"Run pawskind diff --fix, or accept differences in pawskind.yaml"},

@@ -83,7 +83,7 @@ func (r Result) Problem() error {
 	if r.Passed {
 		return nil
 	}
-	if r.Count(parity.Critical)+r.Count(parity.Warning) == 0 {
+	if !r.Differs() && len(r.Unread) > 0 || r.Count(parity.Critical)+r.Count(parity.Warning) == 0 {
 		return problem.New(problem.Drift, "too little is known about %s: %s", r.Target, r.Score).
 			Do("Complete its description, or write the facts of its cluster: pawskind parity lock CONTEXT/NAMESPACE --name %s",
 				r.Target)
@@ -103,7 +103,7 @@ func failCondition(text string) (func(parity.Report) bool, error) {
 		return func(r parity.Report) bool { return has(r, parity.Critical) || has(r, parity.Warning) }, nil
 	}
 	if limit, err := strconv.Atoi(strings.TrimPrefix(text, "score<")); err == nil && strings.HasPrefix(text, "score<") {
-		return func(r parity.Report) bool { return r.Score.Low < limit }, nil
+		return func(r parity.Report) bool { return r.Score.Low < limit || r.Open() }, nil
 	}
 	return nil, problem.New(problem.Usage, "--fail-on is %q and must be critical, warning, score<85 or never", text)
 }

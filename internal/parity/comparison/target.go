@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -28,7 +29,7 @@ func ReadTarget(
 		name = usualTarget(config)
 	}
 	location, declared := config.Parity.Targets[name]
-	var paths []string
+	var paths, named []string
 	switch {
 	case strings.HasPrefix(location, contextPrefix):
 		facts, err = clusterFacts(ctx, name, strings.TrimPrefix(location, contextPrefix), rules)
@@ -44,25 +45,40 @@ func ReadTarget(
 			facts, err = clusterFacts(ctx, name, name, rules)
 			return facts, contextPrefix + name, err
 		}
+		named = sources.Named(config.Root, name, paths)
 	}
-	if len(paths) == 0 {
-		return facts, "", problem.New(
-			problem.NoTarget,
-			"there is no description of %s in this project",
-			cmp.Or(name, "staging"),
-		)
+	facts, err = sources.Target(ctx, sources.Place{Root: config.Root, Name: name, Rules: rules, Named: named}, paths)
+	if errors.Is(err, sources.ErrNothing) {
+		return facts, "", nothingToRead(name, paths, facts.Unread)
 	}
-	facts, err = sources.Target(ctx, sources.Place{Root: config.Root, Name: name, Rules: rules}, paths)
 	if facts.Name == "" {
 		facts.Name = strings.TrimSuffix(filepath.Base(paths[0]), filepath.Ext(paths[0]))
 	}
-	if errors.Is(err, sources.ErrNothing) {
-		return facts, "", problem.New(problem.NoTarget, "%s has no description of an environment", project.Relative(paths[0]))
-	}
 	if err != nil {
-		return facts, "", problem.New(problem.TargetInvalid, "cannot read the description of %s", name).Because(err)
+		return facts, "", problem.New(problem.TargetInvalid, "cannot read the description of %s", cmp.Or(name, paths[0])).
+			Because(err)
 	}
 	return facts, fromProject(config, paths[0]), nil
+}
+
+// nothingToRead returns the problem of a target without a description that can be read.
+func nothingToRead(name string, paths []string, unread []parity.Unread) error {
+	if len(unread) == 0 && len(paths) == 0 {
+		return problem.New(problem.NoTarget, "there is no description of %s in this project", name)
+	}
+	if len(unread) == 0 {
+		return problem.New(problem.NoTarget, "%s has no description of an environment", project.Relative(paths[0]))
+	}
+	const most = 5
+	var files []string
+	for _, u := range unread[:min(len(unread), most)] {
+		files = append(files, u.Source+" ("+u.Reason+")")
+	}
+	if len(unread) > most {
+		files = append(files, fmt.Sprintf("%d more", len(unread)-most))
+	}
+	return problem.New(problem.NoTarget, "no description can be read: %s", strings.Join(files, ", ")).
+		Do("Compare with its cluster: pawskind diff CONTEXT/NAMESPACE. Or write its facts into %s", parity.LockFile)
 }
 
 // fromProject returns a path as pawskind.yaml names it: relative to the project, if it is in there.

@@ -35,7 +35,7 @@ func Declared(env *v1alpha1.PawsEnvironment) parity.Facts {
 
 // imageVersions are the versions in pawskind's images, which are those of Debian trixie. A running member names its
 // own.
-var imageVersions = map[string]string{"redis.version": "8.0", "etcd.version": "3.5", "patroni.version": "4.0"}
+var imageVersions = map[string]string{"redis.version": "8.0", "etcd.version": "3.5", "patroni.version": "4.1"}
 
 type declared struct {
 	env   *v1alpha1.PawsEnvironment

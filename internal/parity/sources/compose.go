@@ -24,6 +24,7 @@ import (
 // together if it is not complete, or if the project says so.
 func (l location) composeFile(ctx context.Context, file string) (parity.Facts, error) {
 	values := l.composeValues(filepath.Dir(file))
+	l.doubtFallbacks(values, file, baseFile(file))
 	loaded, err := compose.LoadElsewhere(ctx, l.root, []string{file}, values)
 	if base := baseFile(file); base != "" && (err != nil || !isComplete(loaded) || l.usesBoth(base, file)) {
 		loaded, err = compose.LoadElsewhere(ctx, l.root, []string{base, file}, values)
@@ -157,7 +158,7 @@ func mountedFiles(root, source, target string) []file {
 	}
 	var found []file
 	for _, name := range paths {
-		if !slices.Contains([]string{".conf", ".yml", ".yaml", ".sql"}, filepath.Ext(name)) {
+		if !slices.Contains([]string{".conf", ".yml", ".yaml", ".sql", ".ini"}, filepath.Ext(name)) {
 			continue
 		}
 		info, err := os.Stat(name)

@@ -132,6 +132,26 @@ func (l location) composeValues(folder string) map[string]string {
 	return values
 }
 
+// doubtFallbacks leaves the variables of ${NAME:-value} in Compose files unset. The fallback counts only if the
+// target's variables are in the project, and no pipeline or script sets this one.
+func (l location) doubtFallbacks(values map[string]string, files ...string) {
+	var set []string
+	described := len(l.envFiles(filepath.Dir(files[0]))) > 0
+	if described {
+		set = l.deployedWith(assigned)
+	}
+	for _, file := range files {
+		content, _ := readFile(file) // the reader reports that
+		for _, match := range envDefault.FindAllStringSubmatch(string(content), -1) {
+			if _, known := values[match[1]]; !known && (!described || slices.Contains(set, match[1])) {
+				values[match[1]] = "${" + match[1] + "}"
+			}
+		}
+	}
+}
+
+var assigned = regexp.MustCompile(`\b([A-Z][A-Z0-9_]*)(?:=|: )`)
+
 // envFiles returns the target's files of variables that belong to a Compose file in the folder.
 func (l location) envFiles(folder string) []string {
 	var own []string

@@ -94,10 +94,29 @@ func kindOfFolder(path string) kind {
 	return none
 }
 
-// configurationFiles are the configuration files of servers that can stand for themselves.
-var configurationFiles = []string{
-	"patroni.yml", "patroni.yaml", "postgresql.conf", "redis.conf", "sentinel.conf", "etcd.yml", "etcd.yaml",
-	"etcd.conf.yml",
+// configurationFiles are the configuration files of servers that can stand for themselves: by their usual name, or by
+// their ending and a line that only this server has.
+var configurationFiles = []struct {
+	server, ending string
+	names          []string
+	line           *regexp.Regexp
+}{
+	{"sentinel", ".conf", []string{"sentinel.conf"}, regexp.MustCompile(`(?m)^sentinel monitor `)},
+	{"redis", ".conf", []string{"redis.conf"}, regexp.MustCompile(`(?m)^(appendonly|maxmemory[\w-]*|requirepass) `)},
+	{"postgres", ".conf", []string{"postgresql.conf"}, regexp.MustCompile(`(?m)^(shared_buffers|wal_level|work_mem) *=`)},
+	{"postgres", "ml", []string{"patroni.yml", "patroni.yaml"},
+		regexp.MustCompile(`(?ms)^(bootstrap|restapi):.*^postgresql:`)},
+	{"etcd", "ml", []string{"etcd.yml", "etcd.yaml", "etcd.conf.yml"}, regexp.MustCompile(`(?m)^listen-client-urls:`)},
+}
+
+// serverOf returns the server that a file configures, or "".
+func serverOf(name string, content []byte) string {
+	for _, c := range configurationFiles {
+		if slices.Contains(c.names, name) || strings.HasSuffix(name, c.ending) && c.line.Match(content) {
+			return c.server
+		}
+	}
+	return ""
 }
 
 // kindOf recognizes a file by its name and its contents.
@@ -113,10 +132,7 @@ func kindOf(path string) kind {
 		return none // part of a module
 	case name == "hosts", name == "inventory", inventoryName.MatchString(filepath.ToSlash(path)) && isInventory(path):
 		return inventory
-	case slices.Contains(configurationFiles, name):
-		return configuration
-	}
-	if !strings.HasSuffix(name, ".yml") && !strings.HasSuffix(name, ".yaml") {
+	case !slices.Contains([]string{".yml", ".yaml", ".conf"}, filepath.Ext(name)):
 		return none
 	}
 	content, err := readFile(path)
@@ -125,10 +141,14 @@ func kindOf(path string) kind {
 	}
 	text := "\n" + string(content)
 	switch {
+	case serverOf(name, content) != "":
+		return configuration
+	case filepath.Ext(name) == ".conf":
 	case parity.IsLock(content):
 		return lockFile
 	case strings.Contains(text, "\napiVersion:") && strings.Contains(text, "\nkind:"):
 		return manifest
+	case formatOf(path, content) != "":
 	case strings.Contains(text, "\nservices:"):
 		return composeFile
 	case strings.Contains(text, "\nall:"), strings.Contains(text, "\nplugin:"):

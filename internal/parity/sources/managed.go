@@ -37,7 +37,7 @@ var (
 	databaseResource = regexp.MustCompile(`postgres|redis|elasticache|memorydb|valkey|database|_rds_|_sql_|aiven_pg|neon_`)
 	databaseDetail   = regexp.MustCompile(`_(subnet_group|firewall_rules?|database|db|user|users|password|snapshot|` +
 		`event_subscription|user_group|global_replication_group|option_group|role|grant|certificate|cert|extension|` +
-		`schema|replica|proxy\w*|connection_pool|parameter_group|configuration|endpoint|network_rule|security_group|` +
+		`schema|replica|proxy\w*|cluster_instance|parameter_group|configuration|endpoint|network_rule|security_group|` +
 		`administrator|iam_\w+|branch|project)$|^random_|^postgresql_|^null_`)
 )
 

@@ -26,6 +26,9 @@ type cluster struct {
 func manifests(name string, rules *parity.Rules, all []object) parity.Facts {
 	c := cluster{all, newTarget(name, rules)}
 	for _, o := range all {
+		if slices.Contains(platformNamespaces, o.text("metadata", "namespace")) && o.get("spec", "template") != nil {
+			continue
+		}
 		if read := operators[o.group()+"/"+o.text("kind")]; read != nil {
 			read(c, o)
 			continue
@@ -44,6 +47,12 @@ func manifests(name string, rules *parity.Rules, all []object) parity.Facts {
 		}
 	}
 	return c.target.finish()
+}
+
+// platformNamespaces have the controllers of a cluster, with their own databases.
+var platformNamespaces = []string{
+	"kube-system", "flux-system", "argocd", "cert-manager", "ingress-nginx", "istio-system", "cnpg-system",
+	"metallb-system", "external-secrets",
 }
 
 // isManaged reports whether a running object belongs to a database cluster whose own object is read.

@@ -8,12 +8,14 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/parity"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // operators read the clusters of database operators, by API group and kind.
 var operators = map[string]func(cluster, object){
 	"acid.zalan.do/postgresql":                          cluster.zalando,
+	"postgresql.cnpg.io/Pooler":                         cluster.cloudNativePooler,
 	"postgresql.cnpg.io/Cluster":                        cluster.cloudNativePG,
 	"postgres-operator.crunchydata.com/PostgresCluster": cluster.crunchy,
 	"databases.spotahome.com/RedisFailover":             cluster.redisFailover,
@@ -50,6 +52,13 @@ func (c cluster) zalando(o object) {
 		t.synchronous(o.at(nil))
 	})
 	c.target.SetAbsent("etcd") // the members use Kubernetes instead
+	if o.text("spec", "enableConnectionPooler") == "true" {
+		c.target.Add(parity.PoolMode, cmp.Or(o.text("spec", "connectionPooler", "mode"), "transaction"), o.at(nil))
+	}
+}
+
+func (c cluster) cloudNativePooler(o object) {
+	c.target.Add(parity.PoolMode, cmp.Or(o.text("spec", "pgbouncer", "poolMode"), "session"), o.at(nil))
 }
 
 // cloudNativePG reads a cluster of CloudNativePG, which has no Patroni.

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/krusty"
@@ -27,7 +28,9 @@ func (l location) kustomize(folder string) (parity.Facts, error) {
 		return parity.Facts{}, err
 	}
 	files := &offline{FileSystem: filesys.MakeFsOnDisk(), root: l.root}
+	restore := muteStderr()
 	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, folder)
+	restore()
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("render %s: %w", source, err)
 	}
@@ -41,6 +44,19 @@ func (l location) kustomize(folder string) (parity.Facts, error) {
 		facts.Miss(u.Source, u.Reason)
 	}
 	return facts, err
+}
+
+var muted sync.Mutex
+
+// muteStderr drops what kustomize prints to os.Stderr: warnings about deprecated fields, without a file's name.
+func muteStderr() (restore func()) {
+	muted.Lock()
+	before := os.Stderr
+	os.Stderr = nil // writing to it returns an error
+	return func() {
+		os.Stderr = before
+		muted.Unlock()
+	}
 }
 
 // helm reads the objects that a chart renders with the target's values. It runs the installed helm, because charts need
@@ -66,7 +82,9 @@ func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) 
 	var out, stderr bytes.Buffer
 	command.Stdout, command.Stderr = &out, &stderr
 	if err := command.Run(); err != nil {
-		return parity.Facts{}, fmt.Errorf("render %s: %s", source, strings.TrimSpace(stderr.String()))
+		cause, _, _ := strings.Cut(strings.TrimPrefix(stderr.String(), "Error: "), "\n\n") // the rest advises --debug
+		return parity.Facts{}, fmt.Errorf("render %s: %s. If your pipeline passes values with --set, "+
+			"write them into the file of values", source, strings.Join(strings.Fields(cause), " "))
 	}
 	objects, err := readObjects(source, out.Bytes(), true)
 	facts := manifests(l.name, l.rules, objects)

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -22,6 +21,8 @@ type Place struct {
 	// Name is the target, such as staging.
 	Name  string
 	Rules *parity.Rules
+	// Named are further files that belong to the target. Those that no reader takes are reported.
+	Named []string
 }
 
 type location struct {
@@ -31,7 +32,7 @@ type location struct {
 	values string
 }
 
-// ErrNothing means that a path has no description of an environment.
+// ErrNothing means that a path has no description that can be read. The facts then have the files that are there.
 var ErrNothing = errors.New("there is no description of an environment")
 
 // Target reads the description of a target at the paths. Sources that cannot be read are part of the result as unread,
@@ -45,8 +46,9 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 	for _, path := range paths {
 		sources = append(sources, l.sources(path)...)
 	}
+	remainder := l.remainder(paths, p.Named)
 	if len(sources) == 0 {
-		return parity.Facts{}, fmt.Errorf("%s: %w", strings.Join(paths, ", "), ErrNothing)
+		return parity.Facts{Unread: remainder}, ErrNothing
 	}
 	slices.SortStableFunc(sources, func(a, b source) int { return int(a.kind - b.kind) })
 	var locked parity.Facts // the target's pipeline wrote them, so they win
@@ -67,6 +69,9 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 		read = append(read, found)
 	}
 	facts := l.agreed(read)
+	if facts.Unread = append(facts.Unread, remainder...); len(locked.Facts) > 0 {
+		facts.Unread = nil // the lock has what these files lead to
+	}
 	if locked.Merge(facts); len(locked.Facts)+len(locked.Unread) == 0 {
 		locked.Miss(relative(p.Root, sources[0].path), "nothing in it can be compared")
 	}
@@ -81,7 +86,7 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 // sources returns the descriptions at a path of the target, without those of other environments.
 func (l *location) sources(path string) []source {
 	found := sourcesAt(path)
-	if chart := chartOf(l.root, path); len(found) == 0 && filepath.Ext(path) != "" && chart != "" {
+	if chart := chartOf(l.root, path); len(found) == 0 && chart != "" && canBeValues(path) {
 		l.values = path
 		return []source{{kind: helmChart, path: chart}}
 	}
@@ -98,6 +103,12 @@ func (l *location) sources(path string) []source {
 		return found
 	}
 	return own
+}
+
+// canBeValues reports whether a file is in no other format than that of a chart's values.
+func canBeValues(path string) bool {
+	content, err := readFile(path)
+	return err == nil && (formatOf(path, content) == "" || strings.Contains(filepath.Base(path), "values"))
 }
 
 // isForeign reports whether a path is named for another environment, as deploy/production for staging.
@@ -196,12 +207,12 @@ func (l location) configuration(path string) (parity.Facts, error) {
 	}
 	t := newTarget(l.name, l.rules)
 	f := file{name: strings.ToLower(filepath.Base(path)), text: string(content), source: relative(l.root, path)}
-	switch {
-	case strings.HasPrefix(f.name, "sentinel"):
+	switch serverOf(f.name, content) {
+	case "sentinel":
 		t.sentinelFile(f)
-	case strings.HasPrefix(f.name, "redis"):
+	case "redis":
 		t.redisFile(f)
-	case strings.HasPrefix(f.name, "etcd"):
+	case "etcd":
 		t.etcdFile(f)
 	default:
 		t.postgresFile(f)

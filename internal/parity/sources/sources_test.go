@@ -64,7 +64,7 @@ func readFiles(t *testing.T, files map[string]string) parity.Facts {
 	}
 	found := Find(root, "staging")
 	require.NotEmpty(t, found, "no description was found")
-	facts, err := Target(t.Context(), Place{root, "staging", parity.BuiltIn()}, found)
+	facts, err := Target(t.Context(), Place{root, "staging", parity.BuiltIn(), nil}, found)
 	require.NoError(t, err)
 	return facts
 }
@@ -76,7 +76,8 @@ func TestTarget_LeavesOutOtherEnvironments(t *testing.T) {
 		require.NoError(t, os.MkdirAll(folder, 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(folder, "hosts"), []byte("[postgres]\n"+name+"-db\n"), 0o600))
 	}
-	facts, err := Target(t.Context(), Place{root, "staging", parity.BuiltIn()}, []string{filepath.Join(root, "ansible")})
+	facts, err := Target(t.Context(), Place{root, "staging", parity.BuiltIn(), nil},
+		[]string{filepath.Join(root, "ansible")})
 	require.NoError(t, err)
 	members, _ := facts.Get("postgres.members")
 	require.Equal(t, "1", members.Value)

@@ -48,6 +48,9 @@ func (t *target) add(w workload) {
 	t.text.WriteString(strings.Join(w.command, " ") + " ")
 	component := w.component()
 	if component == "" {
+		if strings.Contains(w.image, "pgbouncer") && !strings.Contains(w.image, "exporter") {
+			t.pooler(w)
+		}
 		if !w.isHelper() {
 			t.app(w)
 		}
@@ -233,6 +236,21 @@ func (t *target) app(w workload) {
 		t.Miss(u.Source, u.Reason)
 	}
 	t.secrets(w)
+}
+
+var poolMode = regexp.MustCompile(`(?m)^\s*pool_mode\s*=\s*(\S+)`)
+
+// pooler adds the mode of a PgBouncer.
+func (t *target) pooler(w workload) {
+	if v, found := w.variable("POOL_MODE", "PGBOUNCER_POOL_MODE"); found {
+		t.Set(parity.Fact{Key: parity.PoolMode, Value: v.value, Source: v.source, Unread: v.unread})
+	}
+	for _, f := range w.files {
+		if match := poolMode.FindStringSubmatch(f.text); match != nil {
+			t.Add(parity.PoolMode, match[1], f.source)
+		}
+	}
+	t.AddUnread(parity.PoolMode, w.source, "nothing says the pool_mode of this PgBouncer")
 }
 
 func (t *target) secrets(w workload) {

@@ -2,6 +2,7 @@ about: Compose with Spilo on three nodes, etcd, Redis and Sentinels. Anchors sha
 target: docker-compose.yml
 differs:
   patroni.ttl: critical
+  patroni.version: warning
   patroni.loop_wait: critical
   patroni.retry_timeout: critical
   patroni.maximum_lag_on_failover: warning
