@@ -25,21 +25,6 @@ const maxActionDepth = 10
 // action runs an action.
 type action func(context.Context) error
 
-// builtIns replace actions that download from GitHub or store data there. They need no network,
-// start at once, and have the same visible effect on this machine, whatever the version.
-var builtIns = map[string]func(*task) action{
-	"actions/checkout":          func(t *task) action { return checkoutStep{t}.run },
-	"actions/setup-go":          func(t *task) action { return setupStep{t, "go"}.run },
-	"actions/setup-java":        func(t *task) action { return setupStep{t, "java"}.run },
-	"actions/setup-node":        func(t *task) action { return setupStep{t, "node"}.run },
-	"actions/setup-python":      func(t *task) action { return setupStep{t, "python"}.run },
-	"actions/cache":             func(t *task) action { return cacheStep{t}.both },
-	"actions/cache/restore":     func(t *task) action { return cacheStep{t}.restore },
-	"actions/cache/save":        func(t *task) action { return cacheStep{t}.save },
-	"actions/upload-artifact":   func(t *task) action { return artifactStep{t}.upload },
-	"actions/download-artifact": func(t *task) action { return artifactStep{t}.download },
-}
-
 // use runs a step with `uses`: a built-in action, one of the repository, a container image, or an
 // action that is fetched.
 func (t *task) use(ctx context.Context) error {
@@ -74,8 +59,8 @@ func (t *task) use(ctx context.Context) error {
 	if !found {
 		return fmt.Errorf("the action %q has no version; expected OWNER/NAME@VERSION", uses)
 	}
-	if builtIn := builtIns[strings.ToLower(name)]; builtIn != nil {
-		return builtIn(t)(ctx)
+	if b, found := builtIns[strings.ToLower(name)]; found {
+		return t.builtIn(ctx, b)
 	}
 	folder, err := t.runner.actions.fetch(ctx, name, ref)
 	if err != nil {

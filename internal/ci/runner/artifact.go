@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/ci/artifacts"
 	"github.com/paws360/pawskind/internal/ci/tree"
+	"github.com/paws360/pawskind/internal/ci/workflow"
 )
 
 // artifactStep replaces actions/upload-artifact and download-artifact.
@@ -27,6 +27,9 @@ func (t artifactStep) upload(ctx context.Context) error {
 	name := cmp.Or(t.with["name"], "artifact")
 	if !artifacts.ValidName(name) {
 		return fmt.Errorf("%q is not a valid artifact name: it must not contain \" : < > | * ? \\ /", name)
+	}
+	if err := t.needs("path"); err != nil {
+		return err
 	}
 	files, root, err := t.find(t.with["include-hidden-files"] == "true")
 	if err != nil {
@@ -41,6 +44,11 @@ func (t artifactStep) upload(ctx context.Context) error {
 		}
 		name, root = filepath.Base(files[0]), filepath.Dir(files[0])
 	}
+	for _, file := range files {
+		if inner := strings.TrimPrefix(file, root); strings.ContainsAny(inner, "\":<>|*?\r\n") {
+			return fmt.Errorf("the path %q must not contain \" : < > | * ? or a line break", inner)
+		}
+	}
 	target := filepath.Join(t.in.ArtifactsDir, name)
 	if err := t.claim(target, name); err != nil {
 		return err
@@ -50,7 +58,6 @@ func (t artifactStep) upload(ctx context.Context) error {
 			return context.Cause(ctx)
 		}
 		to := filepath.Join(target, strings.TrimPrefix(file, root))
-		_ = os.Remove(to) // the cache may share this file, so it must not be overwritten in place
 		// GitHub keeps no permissions.
 		if err := cmp.Or(t.machine.disk.CopyFile(file, tree.Disk{}, to), os.Chmod(to, 0o644)); err != nil {
 			return fmt.Errorf("store %s: %w", file, err)
@@ -76,10 +83,9 @@ func (t artifactStep) noFiles() error {
 	return nil
 }
 
-// claim frees the folder of the artifact. Since version 4 of the action, a second artifact with
-// the same name is an error, as on GitHub. Older versions merged them.
+// claim frees the folder of the artifact. A second artifact with the same name is an error, as on GitHub.
 func (t artifactStep) claim(target, name string) error {
-	if !(tree.Disk{}).IsFolder(target) || mergingVersion.MatchString(t.step.Uses) {
+	if !(tree.Disk{}).IsFolder(target) {
 		return nil
 	}
 	if t.with["overwrite"] != "true" {
@@ -90,8 +96,6 @@ func (t artifactStep) claim(target, name string) error {
 	}
 	return nil
 }
-
-var mergingVersion = regexp.MustCompile(`@v[123](\.|$)`)
 
 // find returns the files of the input path, sorted, and the folder that the paths in the artifact
 // are relative to: the given folder, or the common parent of all given paths.
@@ -146,9 +150,15 @@ func (t artifactStep) download(context.Context) error {
 	if name != "" && len(names) == 0 {
 		return fmt.Errorf("the run has no artifact with the name %s", name)
 	}
+	apart := name == "" && t.with["merge-multiple"] != "true"
+	if major := workflow.MajorVersion(t.step.Uses); apart && len(names) == 1 {
+		if apart = major <= 4; major == 0 {
+			t.notice(t.step.Uses, "from v5 on, GitHub gives a single match no folder of its own; locally it has one")
+		}
+	}
 	for _, one := range names {
 		to := target
-		if name == "" && t.with["merge-multiple"] != "true" {
+		if apart {
 			to = filepath.Join(target, one)
 		}
 		if err := (tree.Disk{}).Copy(filepath.Join(t.in.ArtifactsDir, one), t.machine.disk, to); err != nil {

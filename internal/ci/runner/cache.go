@@ -50,6 +50,9 @@ func (t cacheStep) both(ctx context.Context) error {
 
 // restore copies the entry of the key, or the newest entry whose key begins with the key or one of restore-keys.
 func (t cacheStep) restore(context.Context) error {
+	if err := t.check(); err != nil {
+		return err
+	}
 	key, outputs := t.with["key"], t.out.outputs
 	outputs["cache-primary-key"], outputs["cache-hit"] = key, ""
 	found := t.lookup(key)
@@ -79,6 +82,21 @@ func (t cacheStep) restore(context.Context) error {
 	}
 	t.out.print("Restored the cache of the key %s", found.Key)
 	return nil
+}
+
+// check refuses the keys that the real action refuses.
+func (t cacheStep) check() error {
+	const mostKeys, longestKey = 10, 512
+	keys := append([]string{t.with["key"]}, lines(t.with["restore-keys"])...)
+	if len(keys) > mostKeys {
+		return fmt.Errorf("a cache has at most %d keys", mostKeys)
+	}
+	for _, key := range keys {
+		if strings.Contains(key, ",") || len(key) > longestKey {
+			return fmt.Errorf("the key %s must have no comma, and at most %d characters", key, longestKey)
+		}
+	}
+	return t.needs("key", "path")
 }
 
 // folder returns the folder for the entry of a key.

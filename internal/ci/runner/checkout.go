@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -27,7 +29,13 @@ func (t checkoutStep) run(ctx context.Context) error {
 	if relative, err := filepath.Rel(t.machine.workspace(), folder); err != nil || !filepath.IsLocal(relative) {
 		return fmt.Errorf("the path %q is outside of the workspace", t.with["path"])
 	}
+	if err := t.empty(folder); err != nil {
+		return fmt.Errorf("empty the folder of the checkout: %w", err)
+	}
 	if other := t.with["repository"]; other != "" && !strings.EqualFold(other, t.github("repository")) {
+		if t.with["sparse-checkout"] != "" {
+			t.notice("sparse-checkout", "GitHub checks out a part of "+other+"; locally it is whole")
+		}
 		fetched, err := t.runner.actions.fetch(ctx, other, cmp.Or(t.with["ref"], "HEAD"))
 		if err != nil {
 			return fmt.Errorf("check out %s: %w", other, err)
@@ -41,6 +49,38 @@ func (t checkoutStep) run(ctx context.Context) error {
 	t.out.outputs["ref"], t.out.outputs["commit"] = t.github("ref"), commit
 	t.out.print("Checked out the working copy at %s, including uncommitted changes", commit)
 	return nil
+}
+
+// empty deletes what earlier steps have put into the folder, as the real action does. clean: false keeps the files of
+// an earlier checkout only.
+func (t checkoutStep) empty(folder string) error {
+	if t.with["clean"] == "false" && t.machine.disk.IsFolder(filepath.Join(folder, ".git")) {
+		return nil
+	}
+	found, err := t.machine.find(folder, func(file string, entry fs.DirEntry) (bool, error) {
+		if file != folder && entry.IsDir() {
+			return true, fs.SkipDir
+		}
+		return file != folder, nil
+	})
+	for _, file := range found {
+		err = errors.Join(err, t.machine.disk.RemoveAll(file))
+	}
+	return err
+}
+
+// wanted returns which files the job gets: those that it declares, and of these the cones of sparse-checkout.
+func (t checkoutStep) wanted() func(name string) bool {
+	declared, cones := cache.Reads(t.job), lines(t.with["sparse-checkout"])
+	if len(cones) == 0 || t.with["sparse-checkout-cone-mode"] == "false" {
+		return declared
+	}
+	return func(name string) bool {
+		return declared(name) && slices.ContainsFunc(cones, func(cone string) bool {
+			cone, folder := path.Clean("/"+cone)+"/", strings.TrimSuffix(path.Dir("/"+name), "/")+"/"
+			return strings.HasPrefix(folder, cone) || strings.HasPrefix(cone, folder)
+		})
+	}
 }
 
 // own checks out this repository and returns the commit. Once a command has run in the
@@ -72,7 +112,7 @@ func (t checkoutStep) into(ctx context.Context, folder string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if err := snapshot.Checkout(ctx, folder, cache.Reads(t.job)); err != nil {
+	if err := snapshot.Checkout(ctx, folder, t.wanted()); err != nil {
 		return "", err
 	}
 	if len(snapshot.Submodules) > 0 {
@@ -87,6 +127,8 @@ func (t checkoutStep) into(ctx context.Context, folder string) (string, error) {
 	}
 	if depth := t.with["fetch-depth"]; depth == "" || depth == "1" {
 		return commit, tree.MakeShallow(ctx, folder, commit, t.with["fetch-tags"] == "true")
+	} else if depth != "0" {
+		t.notice("fetch-depth", "GitHub fetches "+depth+" commits; locally the history is whole")
 	}
 	return commit, nil
 }

@@ -46,6 +46,9 @@ func (t setupStep) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := t.check(requested); err != nil {
+		return err
+	}
 	fits := func(version string) bool {
 		return toolchain.Satisfies(version, requested) || fromFile && toolchain.Newer(version, requested)
 	}
@@ -74,6 +77,41 @@ func (t setupStep) run(ctx context.Context) error {
 	t.out.print("%s", strings.TrimSpace(fmt.Sprintf("%s %s is used; asked for: %s %s", name, have, requested, home)))
 	t.out.outputs[tools[name].output], t.out.outputs["cache-hit"] = have, "true"
 	return t.extras(have, home)
+}
+
+// lockFiles are the files of which the input cache needs one, by package manager.
+var lockFiles = map[string]string{
+	"npm": "{package-lock.json,npm-shrinkwrap.json,yarn.lock}", "yarn": "yarn.lock", "pnpm": "pnpm-lock.yaml",
+	"pip": "**/{requirements.txt,pyproject.toml}", "pipenv": "**/Pipfile.lock", "poetry": "**/poetry.lock",
+	"maven": "**/pom.xml", "gradle": "**/{*.gradle*,gradle-wrapper.properties}", "sbt": "**/*.sbt",
+}
+
+// cutPython matches what YAML makes of 3.10 and 3.20 without quotes.
+var cutPython = regexp.MustCompile(`^3\.[12]$`)
+
+// check refuses what the real action refuses. That of Go only warns without go.sum.
+func (t setupStep) check(requested string) error {
+	if t.name == "python" && cutPython.MatchString(requested) {
+		return fmt.Errorf("GitHub has no Python %[1]s: write '%[1]s0' in quotes", requested)
+	}
+	if t.name == "java" && workflow.MajorVersion(t.step.Uses) != 1 && t.with["java-version-file"] == "" {
+		if err := t.needs("distribution", "java-version"); err != nil {
+			return err
+		}
+	}
+	manager := t.with["cache"]
+	if manager == "" || t.name == "go" {
+		return nil
+	}
+	if lockFiles[manager] == "" {
+		return fmt.Errorf("%s has no cache for %q", t.step.Uses, manager)
+	}
+	wanted := cmp.Or(t.with["cache-dependency-path"], lockFiles[manager])
+	digest, err := t.machine.hashFiles([]string{wanted})
+	if err == nil && digest == "" {
+		return fmt.Errorf("cache: %s needs a lock file, and none matches %s: set cache-dependency-path", manager, wanted)
+	}
+	return err
 }
 
 // present returns the version on the PATH, or "" if there is none.

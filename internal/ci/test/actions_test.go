@@ -259,12 +259,12 @@ func TestSetup_FindsInstalledJDKs(t *testing.T) {
 func TestUpload_ReplacesSharedFiles(t *testing.T) {
 	repository(t, ci1(`
 - run: echo old > a.txt
-- {id: first, uses: actions/upload-artifact@v3, with: {name: merged, path: a.txt}}
+- {id: first, uses: actions/upload-artifact@v4, with: {name: merged, path: a.txt}}
 - run: |
     kept=$(echo '${{ steps.first.outputs.artifact-url }}' | sed s,^file://,,)
-    ln "$kept/a.txt" "$kept/shared" && echo new > a.txt && echo "KEPT=$kept" >> "$GITHUB_ENV"
-- {uses: actions/upload-artifact@v3, with: {name: merged, path: a.txt}}
-- run: test "$(cat "$KEPT/a.txt" "$KEPT/shared")" = "$(printf 'new\nold')"`), nil).run(t, t.Context()).passed(t)
+    ln "$kept/a.txt" "$kept.shared" && echo new > a.txt && echo "KEPT=$kept" >> "$GITHUB_ENV"
+- {uses: actions/upload-artifact@v4, with: {name: merged, path: a.txt, overwrite: true}}
+- run: test "$(cat "$KEPT/a.txt" "$KEPT.shared")" = "$(printf 'new\nold')"`), nil).run(t, t.Context()).passed(t)
 }
 
 // JavaScript actions have access to the run's artifacts. Scripts get no token for them.

@@ -22,7 +22,7 @@ func TestImports_AllowTakingTheFolderOut(t *testing.T) {
 	}
 	require.Equal(t, taken, imports(t, "internal/ci", true))
 	for _, folder := range taken {
-		require.Empty(t, imports(t, folder, false), folder)
+		require.Subset(t, taken, imports(t, folder, false), folder)
 	}
 }
 

@@ -150,6 +150,9 @@ func (b *builder) bounds(job *ci.Job) {
 	job.ContinueOnError = expression.Truthy(b.setting("continue-on-error"))
 	job.Timeout = time.Duration(positive(b.setting("timeout-minutes")) * float64(time.Minute))
 	job.Concurrency, _ = b.concurrency()
+	if job.Concurrency != "" && strings.EqualFold(job.Concurrency, b.plan.Concurrency) {
+		b.notHere(job, "concurrency", "GitHub cancels %s: its own workflow holds the group %s", job.Key, job.Concurrency)
+	}
 }
 
 // positive returns a value as a number, or 0.

@@ -29,29 +29,36 @@ func (b *builder) machine(job *ci.Job) {
 		}
 	}
 	for _, step := range items(child(b.node, "steps")) {
+		if reason := Retired(value(step, "uses")); reason != "" {
+			b.notHere(job, "steps", "%s", reason)
+		}
 		for _, key := range []string{"background", "wait", "wait-all", "cancel", "parallel"} {
 			if child(step, key) != nil {
 				b.notHere(job, "steps", "%s has steps in the background: %s", b.id, key)
 			}
 		}
 	}
-	value := b.setting("runs-on")
-	if group, is := value.(map[string]any); is {
+	labels := b.setting("runs-on")
+	if group, is := labels.(map[string]any); is {
 		if name := expression.String(group["group"]); name != "" && b.options.Labels[name] != Here {
 			job.Elsewhere = b.options.Labels[name] == Elsewhere
 			b.notHere(job, "runs-on", "%s runs on a runner group of GitHub", b.id)
 		}
-		value = group["labels"]
+		labels = group["labels"]
 	}
-	list, isList := value.([]any)
-	if !isList && value != nil {
-		list = []any{value}
+	list, isList := labels.([]any)
+	if !isList && labels != nil {
+		list = []any{labels}
 	}
 	for _, one := range list {
 		label := expression.String(one)
 		job.RunsOn = append(job.RunsOn, label)
 		known := b.options.Labels[label]
 		job.Elsewhere = job.Elsewhere || known == Elsewhere
+		if known == "" && imageLabel.MatchString(label) && !hostedLabel.MatchString(label) {
+			const message = "%s runs on %q, which GitHub does not have. A runner of your own needs an entry in ci.labels"
+			b.notHere(job, "runs-on", message, job.Key, label)
+		}
 		if known == Elsewhere || known == "" && !runsHere(label) {
 			const message = "%s runs on %q, and this machine is %s/%s"
 			b.notHere(job, "runs-on", message, job.Key, label, runtime.GOOS, runtime.GOARCH)
@@ -94,6 +101,13 @@ func (f *file) missingVariable(node *yaml.Node) string {
 	}
 	return ""
 }
+
+// imageLabel matches what looks like a label of GitHub's runners, and hostedLabel those that exist. Larger runners
+// usually add their size.
+var (
+	imageLabel  = regexp.MustCompile(`(?i)^(ubuntu|macos)-`)
+	hostedLabel = regexp.MustCompile(`(?i)^(ubuntu-(latest|slim|2[2468]\.04)|macos-(latest|1[45]|2[6-9]))(-.+)?$`)
+)
 
 // runsHere reports whether this machine can run jobs with a label of runs-on. It accepts all labels
 // of GitHub's Linux runners, but those for arm64 only on arm64.
