@@ -22,9 +22,23 @@ var (
 	// ErrMixed means that a file has statements that need a transaction of their own. Flyway refuses it by default.
 	ErrMixed = errors.New(
 		"it has statements that cannot run in a transaction beside others: put them into a file of their own")
-	// ErrKept means that a file failed that ran without a transaction.
-	ErrKept = errors.New("what it did before stays, because it cannot run in a transaction")
+	// ErrHangs means that the app's own Flyway would never end a file.
+	ErrHangs = errors.New("CREATE INDEX CONCURRENTLY waits for the transaction in which Flyway holds its lock. " +
+		"Set spring.flyway.postgresql.transactional-lock=false")
 )
+
+// Failure is a file that has failed, with what the database has of it now.
+type Failure struct {
+	Err error
+	// Left is empty if nothing stays but used numbers of sequences.
+	Left string
+	// Recorded is set if the history has it as failed.
+	Recorded bool
+}
+
+func (f *Failure) Error() string { return f.Err.Error() }
+
+func (f *Failure) Unwrap() error { return f.Err }
 
 // Error is a statement that failed.
 type Error struct {
@@ -53,35 +67,15 @@ func (e *Error) place() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// executor is a connection or a transaction.
-type executor interface {
-	Exec(ctx context.Context, sql string, arguments ...any) (pgconn.CommandTag, error)
-}
-
 // Apply applies the pending migrations. done is called after each one. Another run at the same time, also one of the
 // app's own Flyway, is waited for, and what it applied is not applied again. What only that can apply is refused before
 // anything is changed.
 func (d *Database) Apply(ctx context.Context, files []File, outOfOrder bool, done func(File, time.Duration)) error {
 	files = d.prepare(files)
 	return d.locked(ctx, func() error {
-		history, err := d.History(ctx)
+		pending, err := d.begin(ctx, files, outOfOrder)
 		if err != nil {
 			return err
-		}
-		pending, err := d.pending(files, history, outOfOrder)
-		if err != nil {
-			return err
-		}
-		if err := d.ensureHistory(ctx); err != nil {
-			return err
-		}
-		if len(history) == 0 { // a baseline of the settings may be new
-			if history, err = d.History(ctx); err != nil {
-				return err
-			}
-			if pending, err = d.pending(files, history, outOfOrder); err != nil {
-				return err
-			}
 		}
 		for _, f := range pending {
 			took, err := d.apply(ctx, f)
@@ -92,6 +86,25 @@ func (d *Database) Apply(ctx context.Context, files []File, outOfOrder bool, don
 		}
 		return nil
 	})
+}
+
+// begin prepares the history, and returns the migrations to apply.
+func (d *Database) begin(ctx context.Context, files []File, outOfOrder bool) ([]File, error) {
+	history, err := d.History(ctx)
+	if err != nil {
+		return nil, err
+	}
+	pending, err := d.pending(files, history, outOfOrder)
+	if err == nil {
+		err = d.ensureHistory(ctx)
+	}
+	if err != nil || len(history) > 0 {
+		return pending, err
+	}
+	if history, err = d.History(ctx); err != nil { // a baseline of the settings may be new
+		return nil, err
+	}
+	return d.pending(files, history, outOfOrder)
 }
 
 // Check returns why the pending migrations cannot be applied here.
@@ -144,35 +157,68 @@ func (d *Database) check(f File) error {
 		return fmt.Errorf("it uses COPY FROM STDIN: %w", ErrUnsupported)
 	case inside && outside && !d.settings.Mixed:
 		return ErrMixed
+	case d.settings.OwnFlyway && d.settings.Hangs(f):
+		return ErrHangs
 	}
 	return nil
 }
 
 func (d *Database) apply(ctx context.Context, f File) (time.Duration, error) {
-	began := time.Now()
+	began, after := time.Now(), context.WithoutCancel(ctx)
 	if _, outside := transactions(f.SQL); outside {
-		for _, statement := range Statements(f.SQL) {
+		for i, statement := range Statements(f.SQL) {
 			if err := run(ctx, d.conn.PgConn(), f, statement); err != nil {
-				return 0, errors.Join(fmt.Errorf("%w. %w", err, ErrKept), d.record(ctx, d.conn, f, time.Since(began), false))
+				return 0, &Failure{err, d.leftOutside(after, i), d.record(after, f, time.Since(began), false) == nil}
 			}
 		}
-		return time.Since(began), d.record(ctx, d.conn, f, time.Since(began), true)
+		return time.Since(began), d.record(after, f, time.Since(began), true)
 	}
-	tx, err := d.conn.Begin(ctx)
+	// The setting outlives the transaction only if that is committed, which the file can do itself.
+	_, err := d.conn.Exec(ctx, "SET pawskind.committed = off; COMMIT; BEGIN; SET pawskind.committed = on")
+	if err == nil {
+		err = run(ctx, d.conn.PgConn(), f, Statement{Text: f.SQL, Line: 1})
+	}
+	if err == nil {
+		err = d.record(ctx, f, time.Since(began), true)
+	}
+	if err == nil {
+		err = run(after, d.conn.PgConn(), f, Statement{Text: "COMMIT"})
+	}
 	if err != nil {
-		return 0, fmt.Errorf("begin %s: %w", f.Script, err)
-	}
-	defer func() { _ = tx.Rollback(context.WithoutCancel(ctx)) }()
-	if err := run(ctx, d.conn.PgConn(), f, Statement{Text: f.SQL, Line: 1}); err != nil {
-		return 0, err
-	}
-	if err := d.record(ctx, tx, f, time.Since(began), true); err != nil {
-		return 0, err
-	}
-	if err := tx.Commit(ctx); err != nil {
-		return 0, fmt.Errorf("commit %s: %w", f.Script, err)
+		return 0, &Failure{Err: err, Left: d.leftInside(after)}
 	}
 	return time.Since(began), nil
+}
+
+const leftUnknown = "the connection has ended, so it is not known what stays"
+
+// leftInside ends the transaction of a file that has failed, and looks up what stays.
+func (d *Database) leftInside(ctx context.Context) string {
+	_, _ = d.conn.Exec(ctx, "ROLLBACK") // the query shows a lost connection
+	var committed string
+	switch err := d.conn.QueryRow(ctx, "SHOW pawskind.committed").Scan(&committed); {
+	case err != nil:
+		return leftUnknown
+	case committed == "on":
+		return "what it did before its own COMMIT stays"
+	}
+	return ""
+}
+
+// leftOutside looks up what stays of a file without a transaction, of which some statements have succeeded.
+func (d *Database) leftOutside(ctx context.Context, succeeded int) string {
+	var left []string
+	if succeeded > 0 {
+		left = append(left, fmt.Sprintf("what it did before its statement %d stays", succeeded+1))
+	}
+	var invalid *string
+	const query = "SELECT string_agg(indexrelid::regclass::text, ', ') FROM pg_index WHERE NOT indisvalid"
+	if err := d.conn.QueryRow(ctx, query).Scan(&invalid); err != nil {
+		left = append(left, leftUnknown)
+	} else if invalid != nil {
+		left = append(left, "the index "+*invalid+" is invalid")
+	}
+	return strings.Join(left, ", and ")
 }
 
 // Run runs the statements of a file, such as test data, in one transaction.
@@ -206,7 +252,10 @@ var alone = regexp.MustCompile(`(?i)^(VACUUM|DISCARD\s+ALL|ALTER\s+SYSTEM|` +
 var (
 	copyFrom = regexp.MustCompile(`(?is)^COPY\b.*\bFROM\s+STDIN\b`)
 	// ends matches statements that end a transaction.
-	ends = regexp.MustCompile(`(?i)^(COMMIT|END|ROLLBACK|ABORT)\b`)
+	ends    = regexp.MustCompile(`(?i)^(COMMIT|END|ROLLBACK|ABORT)\b`)
+	commits = regexp.MustCompile(`(?i)^(COMMIT|END)\b`)
+	// concurrent matches statements that wait for all older transactions.
+	concurrent = regexp.MustCompile(`(?i)^CREATE\s+(UNIQUE\s+)?INDEX\s+CONCURRENTLY\b`)
 )
 
 func contains(sql string, pattern *regexp.Regexp) bool {

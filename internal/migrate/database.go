@@ -45,6 +45,9 @@ func Open(ctx context.Context, conn *pgx.Conn, settings Settings) (*Database, er
 	return d, nil
 }
 
+// StandFor gives the placeholder of the database another name, that of a copy's original.
+func (d *Database) StandFor(name string) { d.values["flyway:database"] = name }
+
 // Plan compares the files with the history.
 func (d *Database) Plan(ctx context.Context, files []File) ([]Entry, error) {
 	history, err := d.History(ctx)

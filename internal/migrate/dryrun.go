@@ -2,7 +2,9 @@ package migrate
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -32,59 +34,98 @@ type Lock struct {
 	Blocks string `json:"blocks"`
 }
 
-// Try runs the pending migrations in one transaction and takes all changes back.
-func (d *Database) Try(ctx context.Context, files []File) ([]Trial, error) {
-	history, err := d.History(ctx)
+// Try applies the pending migrations one by one, and says what each does. The database must be a copy. Its roles are
+// those of the original, so the trials end at a file that changes what all databases share.
+func (d *Database) Try(ctx context.Context, files []File, outOfOrder bool) (trials []Trial, err error) {
+	pending, err := d.begin(ctx, d.prepare(files), outOfOrder)
 	if err != nil {
 		return nil, err
 	}
-	pending, err := d.pending(d.prepare(files), history, false)
-	if err != nil {
-		return nil, err
-	}
-	tx, err := d.conn.Begin(ctx)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = tx.Rollback(context.WithoutCancel(ctx)) }()
-	if len(d.settings.Schemas) > 0 {
-		if _, err := tx.Exec(ctx, "CREATE SCHEMA IF NOT EXISTS "+pgx.Identifier{d.schema}.Sanitize()); err != nil {
-			return nil, fmt.Errorf("create the schema %s: %w", d.schema, err)
-		}
-	}
-	var trials []Trial
+	skipped := ""
 	for _, f := range pending {
-		trial, err := try(ctx, tx, f)
-		if err != nil {
-			return trials, err
+		trial := Trial{Script: f.Script, Skipped: skipped}
+		if skipped == "" {
+			if err = d.try(ctx, f, &trial); errors.Is(err, errShared) {
+				trial, skipped = Trial{Script: f.Script, Skipped: err.Error()}, "it follows "+f.Script
+			} else if err != nil {
+				return trials, err
+			}
 		}
 		trials = append(trials, trial)
 	}
 	return trials, nil
 }
 
-func try(ctx context.Context, tx pgx.Tx, f File) (Trial, error) {
-	trial := Trial{Script: f.Script}
-	if _, outside := transactions(f.SQL); outside || contains(f.SQL, ends) {
-		trial.Skipped = "it cannot run in a transaction that is taken back"
-		return trial, nil
-	}
-	before, err := objects(ctx, tx)
+var errShared = errors.New("it changes roles, databases or the server, which a copy shares with the original")
+
+// shared matches the statements outside of a transaction that reach beyond their database.
+var shared = regexp.MustCompile(`(?i)^\w+\s+(SYSTEM|DATABASE|TABLESPACE|SUBSCRIPTION)\b`)
+
+func (d *Database) try(ctx context.Context, f File, trial *Trial) error {
+	before, err := objects(ctx, d.conn)
 	if err != nil {
-		return trial, err
+		return err
 	}
+	statements := []Statement{{Text: f.SQL, Line: 1}}
+	_, outside := transactions(f.SQL)
+	apart := outside || contains(f.SQL, ends)
+	if apart {
+		statements = Statements(f.SQL)
+	}
+	defer func() { _, _ = d.conn.Exec(context.WithoutCancel(ctx), "ROLLBACK") }()
 	began := time.Now()
-	if err := run(ctx, tx.Conn().PgConn(), f, Statement{Text: f.SQL, Line: 1}); err != nil {
-		return trial, err
+	for _, s := range statements {
+		switch {
+		case apart && alone.MatchString(s.Text) && shared.MatchString(s.Text):
+			return errShared
+		case apart && (alone.MatchString(s.Text) || commits.MatchString(s.Text)):
+			err = d.commitTrial(ctx, f, trial, before)
+		case d.conn.PgConn().TxStatus() == 'I':
+			_, err = d.conn.Exec(ctx, "BEGIN")
+		}
+		if err == nil {
+			err = run(ctx, d.conn.PgConn(), f, s)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := d.commitTrial(ctx, f, trial, before); err != nil {
+		return err
 	}
 	trial.Seconds = time.Since(began).Seconds()
-	after, err := objects(ctx, tx)
+	after, err := objects(ctx, d.conn)
 	if err != nil {
-		return trial, err
+		return err
 	}
 	trial.compare(before, after)
-	trial.Locks, err = locks(ctx, tx, before)
-	return trial, err
+	return d.record(ctx, f, time.Since(began), true)
+}
+
+// changesShared asks whether the transaction has written to a catalogue of all databases. pg_shdepend only has owners.
+const changesShared = `SELECT coalesce(sum(pg_stat_get_xact_tuples_inserted(oid) +
+	pg_stat_get_xact_tuples_updated(oid) + pg_stat_get_xact_tuples_deleted(oid)), 0) > 0
+	OR current_setting('track_counts') = 'off'
+	FROM pg_catalog.pg_class WHERE relisshared AND relkind = 'r' AND relname <> 'pg_shdepend'`
+
+// commitTrial notes the locks of the open transaction, if there is one, and commits it.
+func (d *Database) commitTrial(ctx context.Context, f File, trial *Trial, before map[uint32]object) error {
+	if d.conn.PgConn().TxStatus() == 'I' {
+		return nil
+	}
+	var isShared bool
+	if err := d.conn.QueryRow(ctx, changesShared).Scan(&isShared); err != nil {
+		return fmt.Errorf("find what %s changes: %w", f.Script, err)
+	}
+	if isShared {
+		return errShared
+	}
+	held, err := locks(ctx, d.conn, before)
+	if err != nil {
+		return err
+	}
+	trial.Locks = append(trial.Locks, held...)
+	return run(ctx, d.conn.PgConn(), f, Statement{Text: "COMMIT"})
 }
 
 // object is a table, an index, a view or a sequence.
@@ -94,8 +135,8 @@ type object struct {
 	version string
 }
 
-func objects(ctx context.Context, tx pgx.Tx) (map[uint32]object, error) {
-	rows, err := tx.Query(ctx, `SELECT c.oid, c.oid::regclass::text,
+func objects(ctx context.Context, conn *pgx.Conn) (map[uint32]object, error) {
+	rows, err := conn.Query(ctx, `SELECT c.oid, c.oid::regclass::text,
 		c.xmin::text || coalesce((SELECT string_agg(a.xmin::text, ',' ORDER BY attnum)
 			FROM pg_attribute a WHERE attrelid = c.oid), '')
 		FROM pg_class c WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'i') AND relnamespace::regnamespace::text
@@ -132,8 +173,8 @@ func (t *Trial) compare(before, after map[uint32]object) {
 }
 
 // locks returns the strongest lock on each table that existed before.
-func locks(ctx context.Context, tx pgx.Tx, before map[uint32]object) ([]Lock, error) {
-	rows, err := tx.Query(ctx, `SELECT relation, mode FROM pg_locks WHERE pid = pg_backend_pid() AND relation IS NOT NULL
+func locks(ctx context.Context, conn *pgx.Conn, before map[uint32]object) ([]Lock, error) {
+	rows, err := conn.Query(ctx, `SELECT relation, mode FROM pg_locks WHERE pid = pg_backend_pid() AND relation IS NOT NULL
 		AND mode IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')
 		ORDER BY mode = 'AccessExclusiveLock' DESC`)
 	if err != nil {

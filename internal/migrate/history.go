@@ -76,15 +76,15 @@ func (d *Database) createHistory(ctx context.Context) error {
 
 // insert adds a row after the last one. Flyway gives the rank 0 to created schemas.
 func (d *Database) insert(ctx context.Context, row Row) error {
-	return d.insertBy(ctx, d.conn, row, 0, true)
+	return d.insertRun(ctx, row, 0, true)
 }
 
-func (d *Database) insertBy(ctx context.Context, by executor, row Row, took time.Duration, success bool) error {
+func (d *Database) insertRun(ctx context.Context, row Row, took time.Duration, success bool) error {
 	first := 1
 	if row.Type == typeSchema {
 		first = 0
 	}
-	_, err := by.Exec(ctx, `INSERT INTO `+d.table()+`
+	_, err := d.conn.Exec(ctx, `INSERT INTO `+d.table()+`
 		(installed_rank, version, description, type, script, checksum, installed_by, execution_time, success)
 		SELECT coalesce(max(installed_rank) + 1, $1), nullif($2, ''), $3, $4, $5, $6, current_user, $7, $8 FROM `+d.table(),
 		first, row.Version, row.Description, row.Type, row.Script, row.Checksum, int(took.Milliseconds()), success)
@@ -96,17 +96,17 @@ func (d *Database) insertBy(ctx context.Context, by executor, row Row, took time
 
 // record adds the row of a file, as Flyway does after a migration. It first restores the role and the search path,
 // which the file can have changed.
-func (d *Database) record(ctx context.Context, by executor, f File, took time.Duration, success bool) error {
-	if _, err := by.Exec(ctx, "RESET ROLE"); err != nil {
+func (d *Database) record(ctx context.Context, f File, took time.Duration, success bool) error {
+	if _, err := d.conn.Exec(ctx, "RESET ROLE"); err != nil {
 		return fmt.Errorf("restore the role after %s: %w", f.Script, err)
 	}
-	if _, err := by.Exec(ctx, "SELECT set_config('search_path', $1, false)", d.path); err != nil {
+	if _, err := d.conn.Exec(ctx, "SELECT set_config('search_path', $1, false)", d.path); err != nil {
 		return fmt.Errorf("restore the search path after %s: %w", f.Script, err)
 	}
 	row := Row{
 		Version: f.Version, Description: abbreviate(f.Description), Type: f.kind(), Script: f.Script, Checksum: &f.Checksum,
 	}
-	return d.insertBy(ctx, by, row, took, success)
+	return d.insertRun(ctx, row, took, success)
 }
 
 func (d *Database) insertBaseline(ctx context.Context, version string) error {

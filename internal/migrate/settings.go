@@ -27,6 +27,8 @@ type Settings struct {
 	Baseline string
 	// Unvalidated skips the comparison of the history with the files.
 	Unvalidated bool
+	// OwnFlyway is set if the app is known to run Flyway. SessionLock is set if that holds its lock without a transaction.
+	OwnFlyway, SessionLock bool
 	// ignored are patterns such as *:missing for differences that do not count.
 	ignored []string
 	// Unsupported are settings that only the app's own Flyway can apply.
@@ -38,7 +40,7 @@ var without = []string{
 	"enabled", "url", "user", "password", "driverclassname", "jdbcproperties", "connectretries", "connectretriesinterval",
 	"lockretrycount", "cleandisabled", "cleanonvalidationerror", "baselinedescription", "failonmissinglocations",
 	"loggers", "validatemigrationnaming", "batch", "stream", "outputqueryresults", "reportenabled", "installedby",
-	"baselineversion", "postgresql.transactionallock", "postgresqltransactionallock",
+	"baselineversion",
 }
 
 // defaults are the values of settings that are supported with these only.
@@ -75,6 +77,8 @@ func SettingsOf(properties map[string]string) Settings {
 	s.Verbatim = strings.EqualFold(take("placeholderreplacement"), "false")
 	s.Mixed, s.OutOfOrder = isSet("mixed"), isSet("outoforder")
 	s.Unvalidated = strings.EqualFold(take("validateonmigrate"), "false")
+	s.SessionLock = strings.EqualFold(cmp.Or(take("postgresql.transactionallock"), take("postgresqltransactionallock")),
+		"false")
 	s.ignored = list(take("ignoremigrationpatterns"))
 	if isSet("baselineonmigrate") {
 		s.Baseline = cmp.Or(plain["baselineversion"], "1")
@@ -110,6 +114,9 @@ func folderOf(location string) string {
 	path = strings.ReplaceAll(path, "{vendor}", "postgresql")
 	return "src/main/resources/" + strings.Trim(path, "/")
 }
+
+// Hangs reports whether Flyway would wait for itself at a file.
+func (s Settings) Hangs(f File) bool { return !s.SessionLock && contains(f.SQL, concurrent) }
 
 // Refuses reports whether Flyway refuses to start because of a difference between the history and the files.
 func (s Settings) Refuses(e Entry) bool {

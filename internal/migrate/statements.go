@@ -16,6 +16,12 @@ type Statement struct {
 // expressions have no back references, so only the beginning of a dollar quote is matched.
 var token = regexp.MustCompile(`(?s)--[^\n]*|/\*|\$[A-Za-z_0-9]*\$|[eE]'(?:[^'\\]|\\.|'')*'|'(?:[^']|'')*'|"[^"]*"|;`)
 
+// The body of a function in standard SQL has semicolons without quotes around them.
+var (
+	atomicBody = regexp.MustCompile(`(?i)\b(FUNCTION|PROCEDURE)\b[^$']*\bBEGIN\s+ATOMIC\b`)
+	atomicEnd  = regexp.MustCompile(`(?i)(;|ATOMIC)(\s|--[^\n]*)*END\s*$`)
+)
+
 // Statements splits a file at its semicolons. Comments before a statement are left out.
 func Statements(sql string) []Statement {
 	var list []Statement
@@ -36,6 +42,7 @@ func Statements(sql string) []Statement {
 		}
 		start, end := at+found[0], at+found[1]
 		switch text := sql[start:end]; {
+		case text == ";" && atomicBody.MatchString(sql[begin:start]) && !atomicEnd.MatchString(sql[begin:start]):
 		case text == ";":
 			add(start)
 		case text == "/*":

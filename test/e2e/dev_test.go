@@ -146,7 +146,15 @@ func TestTC016Migrations(t *testing.T) {
 	require.Equal(t, 1, r.code)
 	require.Contains(t, r.stderr, "V3__add_rooms.sql:3: ")
 	write("CREATE TABLE rooms (id int);\nALTER TABLE courses ADD room int;\n")
+	open, err := database(t).Begin(t.Context())
+	require.NoError(t, err)
+	_, err = open.Exec(t.Context(), "TABLE courses")
+	require.NoError(t, err)
 	trial := ok(t, "migrate", "--dry-run").stdout
+	interrupted := command(t, home, nil, "timeout", "-sINT", "8", filepath.Join(checkout, "bin/pawskind"), "migrate")
+	require.Contains(t, interrupted.stderr, "(idle in transaction): TABLE courses")
+	require.Equal(t, "0\n", ok(t, "psql", "--", "-Atc", "SELECT count(*) FROM pg_locks WHERE NOT granted").stdout)
+	require.NoError(t, open.Commit(t.Context()), "the dry run ends no connection")
 	require.Contains(t, trial, "creates rooms")
 	require.Contains(t, trial, "AccessExclusive blocks reads and writes of courses")
 	r = ok(t, "migrate")
@@ -154,7 +162,7 @@ func TestTC016Migrations(t *testing.T) {
 	require.NotContains(t, r.stdout, "late")
 
 	// A command gets a database with all three. It leaves nothing behind, and removes what a killed one has left.
-	_, err := database(t).Exec(t.Context(), "CREATE DATABASE pawskind_run_killed")
+	_, err = database(t).Exec(t.Context(), "CREATE DATABASE pawskind_run_killed")
 	require.NoError(t, err)
 	r = ok(t, "db", "run", "--", "sh", "-c", "test $PGDATABASE != paws360; echo $PGDATABASE")
 	require.Contains(t, r.stdout, "pawskind_run_")

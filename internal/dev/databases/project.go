@@ -6,8 +6,11 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgconn/ctxwatch"
 
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/naming"
@@ -69,6 +72,9 @@ func (d *Database) open(ctx context.Context, user, password, name string) (*pgx.
 	config.TLSConfig = pki.TrustFile("localhost", d.caFile) // all certificates are valid for this name
 	config.Fallbacks = nil
 	config.RuntimeParams["application_name"] = "pawskind"
+	config.BuildContextWatcherHandler = func(c *pgconn.PgConn) ctxwatch.Handler { // else a statement outlives Ctrl-C
+		return &pgconn.CancelRequestContextWatcherHandler{Conn: c, DeadlineDelay: 5 * time.Second}
+	}
 	conn, err := pgx.ConnectConfig(ctx, config)
 	if err != nil {
 		return nil, problem.New(problem.DatabaseUnreachable, "cannot connect to PostgreSQL at port %d as %s", d.port, user).

@@ -2,18 +2,21 @@ package migrations
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/paws360/pawskind/internal/dev/databases"
 	"github.com/paws360/pawskind/internal/migrate"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // Options control how migrations are applied.
 type Options struct {
-	// DryRun takes all changes back.
+	// DryRun applies them to a copy of the database.
 	DryRun bool
 	// OutOfOrder also applies migrations with lower versions than the newest applied one.
 	OutOfOrder bool
@@ -58,17 +61,23 @@ func (m *Migrations) Apply(ctx context.Context, o Options, applied func(Applied)
 
 func (m *Migrations) apply(ctx context.Context, o Options, applied func(Applied)) (Result, error) {
 	result := Result{Database: m.Name, Applied: []Applied{}}
-	s, err := m.read(ctx)
+	admin, err := m.Admin(ctx)
 	if err != nil {
 		return result, err
 	}
-	defer func() { _ = s.Close(context.WithoutCancel(ctx)) }()
+	defer func() { _ = admin.Close(context.WithoutCancel(ctx)) }()
+	open := m.read
 	if o.DryRun {
-		if result.Trials, err = s.History.Try(ctx, s.Files); err != nil {
-			err = failed(err)
-		}
-		return result, err
+		name := trialPrefix + strings.ToLower(rand.Text()[:12])
+		defer func() { _ = databases.Drop(context.WithoutCancel(ctx), admin, name) }()
+		open = func(ctx context.Context) (*state, error) { return m.readCopy(ctx, admin, name) }
 	}
+	s, err := open(ctx)
+	if err != nil {
+		return result, problem.OrInterrupted(ctx, err)
+	}
+	defer func() { _ = s.Close(context.WithoutCancel(ctx)) }()
+	defer s.History.WatchBlockers(ctx, admin, func(text string) { m.workspace.Notify("%s", text) })()
 	if o.Baseline != "" {
 		if err := s.History.Baseline(ctx, o.Baseline); err != nil {
 			return result, problem.New(problem.MigrationFailed, "cannot set the baseline").Because(err)
@@ -80,12 +89,28 @@ func (m *Migrations) apply(ctx context.Context, o Options, applied func(Applied)
 	if err := m.Check(s.Entries, o.OutOfOrder); err != nil {
 		return result, err
 	}
+	for _, e := range s.Entries {
+		if e.State == migrate.Pending && !m.Settings.OwnFlyway && m.Settings.Hangs(*e.File) {
+			m.workspace.Notify("Flyway would hang at %s: %s", e.Script, migrate.ErrHangs)
+		}
+	}
+	if o.DryRun {
+		if result.Trials, err = s.History.Try(ctx, s.Files, o.OutOfOrder); errors.As(err, new(*migrate.Error)) {
+			err = problem.New(problem.MigrationFailed, "a migration failed on a copy; nothing was changed").Because(err)
+		} else if err != nil {
+			err = failed(err)
+		}
+		return result, problem.OrInterrupted(ctx, err)
+	}
 	err = s.History.Apply(ctx, s.Files, o.OutOfOrder, func(f migrate.File, took time.Duration) {
 		one := Applied{f.Script, took.Seconds()}
 		result.Applied = append(result.Applied, one)
 		applied(one)
 	})
 	if err != nil {
+		if failure := new(*migrate.Failure); ctx.Err() != nil && errors.As(err, failure) && (*failure).Left != "" {
+			return result, problem.New(problem.Interrupted, "interrupted; %s", (*failure).Left)
+		}
 		return result, problem.OrInterrupted(ctx, failed(err))
 	}
 	if len(result.Applied) > 0 {

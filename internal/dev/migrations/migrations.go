@@ -13,6 +13,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/paws360/pawskind/internal/confined"
 	"github.com/paws360/pawskind/internal/dev/databases"
 	"github.com/paws360/pawskind/internal/local/workspace"
 	"github.com/paws360/pawskind/internal/migrate"
@@ -28,6 +29,8 @@ type Migrations struct {
 	Folder string
 	// Settings are those of the app's own Flyway.
 	Settings migrate.Settings
+
+	workspace *workspace.Workspace
 }
 
 // state is a connection to the database of an app, with the files and their states.
@@ -61,7 +64,8 @@ func Find(ctx context.Context, w *workspace.Workspace, name string) (*Migrations
 		if err != nil {
 			return nil, problem.New(problem.MigrationInvalid, "cannot read the migrations of app %s: %s", app.Name, err)
 		}
-		found = append(found, &Migrations{db, app, folder, settings})
+		settings.OwnFlyway = hasFlyway(app.Path) && properties["enabled"] != "false"
+		found = append(found, &Migrations{db, app, folder, settings, w})
 	}
 	switch len(found) {
 	case 0:
@@ -72,6 +76,14 @@ func Find(ctx context.Context, w *workspace.Workspace, name string) (*Migrations
 	}
 	return nil, problem.New(problem.Usage, "%s and %s have migrations", found[0].App.Name, found[1].App.Name).
 		Do("Name one of them with --app")
+}
+
+// hasFlyway reports whether Flyway is among the dependencies of an app.
+func hasFlyway(folder string) bool {
+	return slices.ContainsFunc([]string{"pom.xml", "build.gradle", "build.gradle.kts"}, func(name string) bool {
+		content, _ := confined.ReadFile(filepath.Join(folder, name)) // most apps have one at most
+		return strings.Contains(string(content), "flyway")
+	})
 }
 
 // Has reports whether one of the files is a migration.
@@ -85,17 +97,23 @@ func IsBelow(path, folder string) bool {
 }
 
 // read connects, and compares the files with the history.
-func (m *Migrations) read(ctx context.Context) (*state, error) {
+func (m *Migrations) read(ctx context.Context) (*state, error) { return m.readIn(ctx, m.Name) }
+
+func (m *Migrations) readIn(ctx context.Context, database string, prepare ...string) (*state, error) {
 	files, err := migrate.Read(m.Folder)
 	if err != nil {
 		return nil, problem.New(problem.MigrationInvalid, "cannot read the migrations").Because(err)
 	}
-	conn, err := m.Connect(ctx, m.Name)
+	conn, err := m.Connect(ctx, database)
 	if err != nil {
 		return nil, err
 	}
+	for _, statement := range prepare {
+		_, _ = conn.Exec(ctx, statement) // only a superuser may change some settings
+	}
 	s := &state{Conn: conn, Files: files}
 	if s.History, err = migrate.Open(ctx, conn, m.Settings); err == nil {
+		s.History.StandFor(m.Name)
 		s.Entries, err = s.History.Plan(ctx, files)
 	}
 	if err != nil {
@@ -145,20 +163,26 @@ func (m *Migrations) Check(entries []migrate.Entry, outOfOrder bool) error {
 
 // failed returns the problem of a migration that failed, with the remedy.
 func failed(err error) error {
+	var failure *migrate.Failure
 	switch {
 	case errors.Is(err, migrate.ErrNoHistory):
 		return problem.New(problem.MigrationFailed, "%s", err).
 			Do("Start with an empty database: pawskind db reset. Or say which version they are: pawskind migrate --baseline 1")
-	case errors.Is(err, migrate.ErrKept):
-		return problem.New(problem.MigrationFailed, "a migration failed").Because(err).
-			Do("Undo its changes, fix the file, and run pawskind migrate repair with its name")
-	case errors.Is(err, migrate.ErrMixed):
+	case errors.As(err, &failure) && failure.Recorded:
+		return problem.New(problem.MigrationFailed, "a migration failed; %s", cmp.Or(failure.Left, "it has left nothing")).
+			Because(err).Do("Undo its changes, fix the file, and run pawskind migrate repair with its name")
+	case failure != nil && failure.Left != "":
+		return problem.New(problem.MigrationFailed, "a migration failed; %s", failure.Left).Because(err).
+			Do("See pawskind migrate status. Undo its changes before you apply it again")
+	case failure != nil:
+		return problem.New(problem.MigrationFailed, "a migration failed, and its changes were taken back").Because(err)
+	case errors.Is(err, migrate.ErrMixed), errors.Is(err, migrate.ErrHangs):
 		return problem.New(problem.MigrationFailed, "nothing was changed").Because(err)
 	case errors.Is(err, migrate.ErrUnsupported):
 		return problem.New(problem.MigrationFailed, "nothing was changed").Because(err).
 			Do("Restart the app, so that it migrates by itself: pawskind restart APP")
 	}
-	return problem.New(problem.MigrationFailed, "a migration failed, and its changes were taken back").Because(err)
+	return problem.New(problem.MigrationFailed, "the migrations cannot be applied").Because(err)
 }
 
 // findEntry finds a migration by its file, path or version.
