@@ -100,8 +100,11 @@ const (
 	// ReasonReplicationLag surfaces when a replica is 5 seconds or more behind.
 	ReasonReplicationLag = "ReplicationLag"
 	// ReasonDiskPressure surfaces when etcd's database exceeds its threshold
-	// or raised an alarm.
+	// or raised an alarm, or when a replication slot holds much WAL.
 	ReasonDiskPressure = "DiskPressure"
+	// ReasonRefusesClients surfaces when a database answers probes, but refuses
+	// connections or writes of apps.
+	ReasonRefusesClients = "RefusesClients"
 	// ReasonWaitingForDependency surfaces while a component waits for another to start.
 	ReasonWaitingForDependency = "WaitingForDependency"
 	// ReasonProbing surfaces before the members were probed for the first time.

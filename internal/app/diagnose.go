@@ -29,6 +29,8 @@ type Symptoms struct {
 	// WritableRoot is set if the app's file system is not read-only, as in Docker Compose. A folder that the app cannot
 	// write to is then a mounted one that belongs to another user.
 	WritableRoot bool
+	// Healthy are the databases that pawskind health finds healthy, by their products' names.
+	Healthy []string
 	// Hosts are the names of the environment's databases and apps; nil if unknown.
 	Hosts []Host
 	Project

@@ -82,6 +82,13 @@ func (s subject) readLog() []Finding {
 	slices.SortStableFunc(entries, func(a, b entry) int { return cmp.Compare(a.rule, b.rule) })
 	var found []Finding
 	for _, e := range entries {
+		if database, _, _ := strings.Cut(e.Cause, " "); e.passes && slices.Contains(s.Healthy, database) {
+			if s.Ready && s.Now.Sub(e.Last) > present {
+				continue
+			}
+			e.Cause = "it has not reached " + database + ", which is healthy now"
+			e.Remedy = "pawskind restart " + s.app.Name + ". To find the setting to change: pawskind drill app"
+		}
 		if !e.passes || !s.isOver(e.Last) {
 			found = append(found, e.Finding)
 		}
@@ -118,6 +125,8 @@ func (s subject) explain(message string) (a advice, rule int, evidence string) {
 const (
 	// recent is the age up to which an error counts that ends without a change.
 	recent = 30 * time.Second
+	// present is that age if the database is known to be healthy.
+	present = 5 * time.Second
 	// sameMoment is the time in which an app reports the same error, for example as the status of a request.
 	sameMoment = time.Second
 )

@@ -7,26 +7,38 @@ import (
 	"slices"
 	"time"
 
+	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/app"
 	"github.com/paws360/pawskind/internal/doctor"
+	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // DoctorResult is the output of doctor.
-type DoctorResult struct {
-	Apps []doctor.Diagnosis `json:"apps"`
-}
+type DoctorResult = doctor.Result
 
-// Doctor explains why the named apps, or all, do not work. It fails if one of them does not serve requests. Errors in
-// the log of one that does are only warnings.
+// Doctor explains why the named apps, or all, do not work. It fails if one of them, or a database, does not serve
+// requests. Errors in the log of an app that does are only warnings.
 func (a *App) Doctor(ctx context.Context, names []string) error {
-	apps, err := doctor.Explain(ctx, a.Workspace, names)
+	result, err := doctor.Explain(ctx, a.Workspace, names)
 	if err != nil {
 		return err
 	}
-	result := DoctorResult{apps}
-	if err := a.Show(result, func(out io.Writer) { a.printDiagnoses(out, result.Apps, time.Now()) }); err != nil {
+	if err := a.Show(result, func(out io.Writer) {
+		if result.HealthError != "" {
+			_, _ = fmt.Fprintf(out, "%s The databases were not checked: %s\n", a.Symbol("?", "UNKNOWN"), result.HealthError)
+		}
+		for _, c := range result.Databases {
+			_, _ = fmt.Fprintf(out, "%s %s: %s\n", a.mark(c.Health), c.Title, c.Summary)
+		}
+		a.printDiagnoses(out, result.Apps, time.Now())
+	}); err != nil {
 		return err
+	}
+	for _, c := range result.Databases {
+		if c.Health != v1alpha1.Degraded || c.Reason == v1alpha1.ReasonRefusesClients {
+			return (&health.Report{Overall: c.Health, Components: []health.Component{c}}).Problem()
+		}
 	}
 	for _, d := range result.Apps {
 		if !d.Ready {
@@ -46,7 +58,7 @@ func (ui *UI) printDiagnoses(out io.Writer, list []doctor.Diagnosis, now time.Ti
 		switch {
 		case !d.Ready:
 			mark = ui.Symbol("✗", "FAILED")
-		case d.Warnings:
+		case d.Warnings || d.Degraded:
 			mark = ui.Symbol("⚠", "WARNING")
 		}
 		say("%s %s %s%s", mark, d.Name, d.State, reservation(d))

@@ -164,6 +164,12 @@ func printRedis(out io.Writer, i redis.Inspection) {
 		})
 	}
 	section(out, "Slow commands", table)
+	for _, s := range i.Slow {
+		if s.Failover {
+			_, _ = fmt.Fprintf(out, "\nThe command of %s took longer than spec.redis.downAfterMilliseconds. "+
+				"The Sentinels then replace the master, and its writes are lost.\n", s.Time.Local().Format("15:04:05"))
+		}
+	}
 }
 
 func printApp(out io.Writer, i app.Inspection) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/app"
+	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/local/engine"
 	"github.com/paws360/pawskind/internal/local/install"
 	"github.com/paws360/pawskind/internal/local/workspace"
@@ -31,6 +32,8 @@ type Examiner struct {
 	files  projectFiles
 	// kubectl is the command with the cluster and the namespace.
 	kubectl string
+	// healthy are the databases that are known to be healthy.
+	healthy []string
 }
 
 // New returns the Examiner of a project's environment.
@@ -39,29 +42,48 @@ func New(
 ) Examiner {
 	return Examiner{
 		client, e, env, readProjectFiles(ctx, config),
-		fmt.Sprintf("kubectl --context kind-%s -n %s", config.Name, env.Namespace),
+		fmt.Sprintf("kubectl --context kind-%s -n %s", config.Name, env.Namespace), nil,
 	}
 }
 
+// Result is what doctor has found.
+type Result struct {
+	// Databases are those that pawskind health does not find healthy.
+	Databases []health.Component `json:"databases,omitempty"`
+	// HealthError is why their health is not known.
+	HealthError string      `json:"healthError,omitempty"`
+	Apps        []Diagnosis `json:"apps"`
+}
+
 // Explain examines the named apps of a project's running environment, or all.
-func Explain(ctx context.Context, w *workspace.Workspace, names []string) ([]Diagnosis, error) {
+func Explain(ctx context.Context, w *workspace.Workspace, names []string) (r Result, err error) {
 	client, env, err := w.OwnEnvironment(ctx)
 	if err != nil {
-		return nil, err
+		return r, err
 	}
 	e, err := w.Engine(ctx)
 	if err != nil {
-		return nil, err
+		return r, err
 	}
 	for _, name := range names {
 		if !slices.ContainsFunc(env.Spec.Apps, func(s v1alpha1.AppSpec) bool { return s.Name == name }) {
-			return nil, problem.New(problem.NoService, "the environment has no app %s", name)
+			return r, problem.New(problem.NoService, "the environment has no app %s", name)
 		}
 	}
 	specs := slices.DeleteFunc(slices.Clone(env.Spec.Apps), func(s v1alpha1.AppSpec) bool {
 		return len(names) > 0 && !slices.Contains(names, s.Name)
 	})
-	return New(ctx, w.Config, client, e, env).All(ctx, specs), nil
+	x := New(ctx, w.Config, client, e, env)
+	report, err := client.Report(ctx, env.Namespace, env.Name)
+	if err != nil {
+		report, r.HealthError = &health.Report{}, err.Error()
+	}
+	r.Databases, x.healthy = databasesOf(report)
+	r.Apps = x.All(ctx, specs)
+	for i := range r.Apps {
+		r.Apps[i].agreeWith(report)
+	}
+	return r, nil
 }
 
 // All examines several apps at once.
@@ -111,7 +133,7 @@ const killedRecently = 10 * time.Minute
 
 // symptoms reads the facts about a pod. The error is why its log cannot be read.
 func (x Examiner) symptoms(ctx context.Context, pod *corev1.Pod) (app.Symptoms, error) {
-	s := app.Symptoms{Ready: pods.IsReady(pod), Now: time.Now(), Hosts: hostsOf(x.env)}
+	s := app.Symptoms{Ready: pods.IsReady(pod), Now: time.Now(), Hosts: hostsOf(x.env), Healthy: x.healthy}
 	component := pod.Labels[naming.LabelComponent]
 	s.Project = x.files.facts(component)
 	for _, c := range pod.Status.ContainerStatuses {

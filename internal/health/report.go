@@ -34,6 +34,14 @@ type Component struct {
 	Members []Member `json:"members"`
 }
 
+// Degrade adds what keeps a component whose members work from serving apps. It does not become unhealthy, because the
+// operator must go on to apply the setting that ends this.
+func (c *Component) Degrade(reason, text string) {
+	if c.Health == v1alpha1.Healthy || c.Health == v1alpha1.Degraded {
+		c.Health, c.Reason, c.Summary = v1alpha1.Degraded, reason, c.Summary+"; "+text
+	}
+}
+
 // Report is the result of one probe of a whole environment.
 type Report struct {
 	Environment string          `json:"environment"`

@@ -71,6 +71,10 @@ type MemberFacts struct {
 	ServerVersion int
 	// Standbys are the replication connections of a primary.
 	Standbys []Standby
+	// Outsiders are the replication clients that are no members, when it last led. A shutdown waits for them.
+	Outsiders []string
+	// Capacity is that of a primary.
+	Capacity Capacity
 	// SQLErr is why the query of the primary's PostgreSQL failed.
 	SQLErr string
 	// LagSeconds is the replay lag of a replica; nil if there is no leader to compare with.

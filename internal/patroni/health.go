@@ -30,6 +30,9 @@ func Verdict(spec v1alpha1.PostgresSpec, facts Facts) (health.Component, health.
 	leader := ""
 	if len(leaders) == 1 {
 		leader = leaders[0].Name
+		if reason, text := judgeCapacity(spec, leaders[0].Capacity); reason != "" {
+			c.Degrade(reason, text)
+		}
 	}
 	return c, synchronous, leader
 }
@@ -70,6 +73,9 @@ func judgeMember(spec v1alpha1.PostgresSpec, m MemberFacts, facts Facts, leaders
 	switch {
 	case m.Err != "":
 		member.Health, member.Message = v1alpha1.Unhealthy, m.Err
+	case len(m.Outsiders) > 0:
+		member.Health, member.Message = v1alpha1.Unhealthy, fmt.Sprintf(
+			"PostgreSQL is stopping, and waits until its replication clients have confirmed all WAL: %q", m.Outsiders)
 	case m.State != "running":
 		member.Health, member.Message = v1alpha1.Unhealthy, "PostgreSQL is not running: "+m.State
 	case m.Leads():

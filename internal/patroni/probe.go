@@ -32,7 +32,9 @@ type Prober struct {
 	// sql are the idle connections.
 	sql     map[server]*pgx.Conn
 	history map[string]*history
-	now     func() time.Time
+	// outsiders are the replication clients of each leader that are no members, by its address.
+	outsiders map[string][]string
+	now       func() time.Time
 	// retryDelay is the time before a switchover is requested again.
 	retryDelay time.Duration
 
@@ -52,6 +54,7 @@ func NewProber() *Prober {
 		http:       map[string]*http.Client{},
 		sql:        map[server]*pgx.Conn{},
 		history:    map[string]*history{},
+		outsiders:  map[string][]string{},
 		now:        time.Now,
 		retryDelay: time.Second,
 		URL:        RESTURL,
@@ -152,15 +155,24 @@ func (p *Prober) probeMember(ctx context.Context, namespace, name string, superu
 	if err != nil {
 		return MemberFacts{Name: name, Err: err.Error()}
 	}
-	if !m.Leads() || len(superuser) == 0 || superuser[0] == "" {
-		return m
+	address := p.Postgres(namespace, name)
+	if m.Leads() && len(superuser) > 0 && superuser[0] != "" {
+		if err := p.queryLeader(ctx, namespace, &m, superuser); err != nil {
+			m.SQLErr = reason(err)
+		}
 	}
-	standbys, err := p.standbys(ctx, namespace, server{p.Postgres(namespace, name), maintenance}, superuser)
-	if err != nil {
-		m.SQLErr = reason(err)
-		return m
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if m.State == "stopping" {
+		m.Outsiders = p.outsiders[address]
+	} else if m.State == "running" && m.SQLErr == "" {
+		p.outsiders[address] = nil
+		for _, s := range m.Standbys {
+			if !strings.HasPrefix(s.Name, naming.StatefulSet(naming.Postgres)+"-") {
+				p.outsiders[address] = append(p.outsiders[address], s.Name)
+			}
+		}
 	}
-	m.Standbys = standbys
 	return m
 }
 
@@ -220,21 +232,25 @@ FROM pg_stat_replication`
 // maintenance is the database that every server has.
 const maintenance = "postgres"
 
-func (p *Prober) standbys(ctx context.Context, namespace string, of server, superuser []string) ([]Standby, error) {
+// queryLeader adds what only the leader's PostgreSQL knows.
+func (p *Prober) queryLeader(ctx context.Context, namespace string, m *MemberFacts, superuser []string) error {
+	of := server{p.Postgres(namespace, m.Name), maintenance}
 	conn, err := p.connection(ctx, namespace, of, superuser)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	rows, err := conn.Query(ctx, standbyQuery)
+	rows, _ := conn.Query(ctx, standbyQuery) // rows has the error
+	list, err := pgx.CollectRows(rows, pgx.RowToStructByPos[Standby])
 	if err == nil {
-		var list []Standby
-		if list, err = pgx.CollectRows(rows, pgx.RowToStructByPos[Standby]); err == nil {
-			p.keep(ctx, of, conn)
-			return list, nil
-		}
+		m.Standbys = list
+		m.Capacity, err = fetchCapacity(ctx, conn)
 	}
-	_ = conn.Close(context.WithoutCancel(ctx))
-	return nil, err
+	if err != nil {
+		_ = conn.Close(context.WithoutCancel(ctx))
+		return err
+	}
+	p.keep(ctx, of, conn)
+	return nil
 }
 
 // connection returns the idle connection to a server, or a new one. It tries the superuser's passwords in turn,
@@ -298,6 +314,7 @@ func (p *Prober) Forget(ctx context.Context, namespace string, replicas int32) {
 	delete(p.http, namespace)
 	for o := int32(1); o <= replicas; o++ {
 		address := p.Postgres(namespace, naming.Member(naming.Postgres, o))
+		delete(p.outsiders, address)
 		for to, conn := range p.sql {
 			if to.address == address {
 				_ = conn.Close(ctx)

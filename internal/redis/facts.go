@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -34,7 +35,27 @@ type ServerFacts struct {
 	AOFFailed  bool
 	UsedMemory int64
 	MaxMemory  int64
-	Offset     int64
+	// Uncounted is the memory for replicas and the append-only file, for which the limit does not apply.
+	Uncounted int64
+	// Policy is maxmemory-policy, and Expiring is set if any key has a time to live.
+	Policy              string
+	Expiring            bool
+	Clients, MaxClients int64
+	Offset              int64
+}
+
+// refusal returns why a master refuses apps, or "".
+func (s ServerFacts) refusal() string {
+	const full = 0.99 // the write that was refused is not in the memory
+	evicts := strings.HasPrefix(s.Policy, "allkeys") || strings.HasPrefix(s.Policy, "volatile") && s.Expiring
+	switch {
+	case s.MaxMemory > 0 && float64(s.UsedMemory-s.Uncounted) > full*float64(s.MaxMemory) && !evicts:
+		return fmt.Sprintf("refuses writes: its %d MiB are full, and %s frees none. "+
+			"Delete keys (pawskind cache ls), or raise spec.redis.resources.limits.memory", s.MaxMemory>>20, s.Policy)
+	case s.MaxClients > 0 && s.Clients >= s.MaxClients:
+		return fmt.Sprintf("refuses connections: all %d of maxclients are in use. See CLIENT LIST", s.MaxClients)
+	}
+	return ""
 }
 
 // ReplicaFacts are what a master reports of one replica.

@@ -60,6 +60,9 @@ func judgeServers(spec v1alpha1.RedisSpec, facts Facts, master string) health.Co
 		return c
 	case current == nil:
 		set(v1alpha1.Unhealthy, v1alpha1.ReasonNoMaster, "no master, the Sentinels announce %s", orNone(master))
+		if slices.ContainsFunc(facts.Servers, func(s ServerFacts) bool { return strings.Contains(s.Err, "BUSY") }) {
+			c.Summary += "; a script blocks it. Afterwards, pawskind inspect redis names the script"
+		}
 		return c
 	}
 	online := current.Online()
@@ -79,6 +82,9 @@ func judgeServers(spec v1alpha1.RedisSpec, facts Facts, master string) health.Co
 		set(v1alpha1.Unhealthy, v1alpha1.ReasonReplicationLag, "%s, lag: %.0fs", c.Summary, lag)
 	case healthy < int(spec.Replicas):
 		set(v1alpha1.Degraded, v1alpha1.ReasonMemberUnhealthy, "%s", c.Summary)
+	}
+	if text := current.refusal(); text != "" {
+		c.Degrade(v1alpha1.ReasonRefusesClients, text)
 	}
 	return c
 }

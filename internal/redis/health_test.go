@@ -287,3 +287,12 @@ func TestRoleLabels(t *testing.T) {
 		})
 	}
 }
+
+func TestVerdict_IsNotHealthyIfAFullMasterEvictsNothing(t *testing.T) {
+	for policy, refuses := range map[string]bool{"noeviction": true, "volatile-lru": true, "allkeys-lru": false} {
+		facts := healthyFacts()
+		facts.Servers[0].UsedMemory, facts.Servers[0].MaxMemory, facts.Servers[0].Policy = 999, 1000, policy
+		c, _, _ := redis.Verdict(v1alpha1.RedisSpec{Replicas: 3, Sentinels: 3, Quorum: 2}, facts)
+		require.Equal(t, refuses, c.Reason == v1alpha1.ReasonRefusesClients, policy)
+	}
+}

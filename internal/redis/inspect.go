@@ -17,7 +17,7 @@ type Inspection struct {
 	Sentinels []InspectedSentinel `json:"sentinels"`
 	// Keyspaces are the master's databases.
 	Keyspaces []Keyspace `json:"keyspaces"`
-	// Slow are the newest slow commands of apps on the master.
+	// Slow are the newest slow commands of apps on the master, and those on any server that can cause a failover.
 	Slow []SlowCommand `json:"slowCommands"`
 }
 
@@ -68,6 +68,8 @@ type SlowCommand struct {
 	Milliseconds float64   `json:"milliseconds"`
 	Command      string    `json:"command"`
 	Client       string    `json:"client"`
+	// Failover is set if it took longer than the Sentinels wait for a master.
+	Failover bool `json:"failover,omitempty"`
 }
 
 const (
@@ -100,7 +102,14 @@ func (p *Prober) Inspect(ctx context.Context, c Config, facts Facts) Inspection 
 			server.read(s, info)
 			if s.Role == "master" {
 				inspection.Keyspaces = keyspaces(info)
-				inspection.Slow = p.slowCommands(ctx, c, int32(i)+1)
+			}
+			for _, command := range p.slowCommands(ctx, c, int32(i)+1) {
+				command.Failover = slices.ContainsFunc(facts.Sentinels, func(s SentinelFacts) bool {
+					return s.Err == "" && command.Milliseconds >= float64(s.DownAfterMilliseconds)
+				})
+				if s.Role == "master" || command.Failover {
+					inspection.Slow = append(inspection.Slow, command)
+				}
 			}
 		}
 		inspection.Servers = append(inspection.Servers, server)

@@ -91,7 +91,7 @@ func (p *Prober) Probe(ctx context.Context, c Config) Facts {
 func (p *Prober) probeServer(ctx context.Context, c Config, ordinal int32) ServerFacts {
 	facts := ServerFacts{Name: naming.Member(naming.Redis, ordinal)}
 	pipe := p.server(c, ordinal).Pipeline()
-	info := pipe.Info(ctx, "server", "replication", "persistence", "memory")
+	info := pipe.Info(ctx, "server", "replication", "persistence", "memory", "clients", "keyspace")
 	minimum := pipe.ConfigGet(ctx, "min-replicas-to-write")
 	_, _ = pipe.Exec(ctx)
 	text, err := info.Result()
@@ -115,6 +115,9 @@ func (s *ServerFacts) read(info map[string]string) {
 	s.Loading = info["loading"] == "1"
 	s.AOFFailed = info["aof_last_write_status"] == "err"
 	s.UsedMemory, s.MaxMemory = number("used_memory"), number("maxmemory")
+	s.Uncounted, s.Policy = number("mem_not_counted_for_evict"), info["maxmemory_policy"]
+	s.Expiring = slices.ContainsFunc(keyspaces(info), func(k Keyspace) bool { return k.Expiring > 0 })
+	s.Clients, s.MaxClients = number("connected_clients")+number("connected_slaves"), number("maxclients")
 	s.Offset = number("master_repl_offset")
 	s.Replicas = map[string]ReplicaFacts{}
 	for i := range number("connected_slaves") {

@@ -6,7 +6,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"golang.org/x/sys/unix"
 )
@@ -46,6 +49,9 @@ func (filler) apply(n *Node, m *marker, p pod) (string, string, error) {
 	}
 	if !active {
 		var err error
+		if file := n.appendedFile(list, path); file != "" {
+			return n.fillVolume(m, at, fmt.Errorf("the server appends to %s, which is open already", file))
+		}
 		if r, err = newRefuser(n.Proc); err != nil {
 			return n.fillVolume(m, at, err)
 		}
@@ -61,7 +67,27 @@ func (filler) apply(n *Node, m *marker, p pod) (string, string, error) {
 	if !active {
 		n.keep(m.Fault.ID, r)
 	}
-	return StateActive, path + " accepts no more data", nil
+	return StateActive, path + " accepts no more data, except in files that are open already", nil
+}
+
+var openFlags = regexp.MustCompile(`(?m)^flags:\s+(\d+)`)
+
+// appendedFile returns a file of the volume that a process keeps open to append to it, as Redis does, or "". The kernel
+// asks the agent only about files that are opened later.
+func (n *Node) appendedFile(list []process, volume string) string {
+	for _, p := range list {
+		descriptors, _ := os.ReadDir(n.procFile(p.pid, "fd")) // it can have ended
+		for _, d := range descriptors {
+			file, _ := os.Readlink(n.procFile(p.pid, "fd/"+d.Name()))
+			info, _ := os.ReadFile(n.procFile(p.pid, "fdinfo/"+d.Name()))
+			if match := openFlags.FindSubmatch(info); match != nil && strings.HasPrefix(file, volume+"/") {
+				if flags, _ := strconv.ParseInt(string(match[1]), 8, 64); flags&unix.O_APPEND != 0 {
+					return file
+				}
+			}
+		}
+	}
+	return ""
 }
 
 // fillVolume takes the remaining space of a small volume.
@@ -72,7 +98,8 @@ func (n *Node) fillVolume(m *marker, at string, because error) (string, string, 
 	}
 	if free := fs.Bavail * uint64(fs.Bsize); free > maxOwnSpace {
 		return "", "", unsupported("the volume shares a disk with %.0f GiB free: filling it would stop the whole machine; "+
-			"simulating a full volume needs Linux 6.14 (%w)", float64(free)/(1<<30), because)
+			"a full volume can be simulated from Linux 6.14 on, for files that are opened later (%w)",
+			float64(free)/(1<<30), because)
 	}
 	f, err := os.OpenFile(at, unix.O_TMPFILE|os.O_WRONLY, 0o600)
 	if err != nil {

@@ -83,6 +83,14 @@ func TestFullVolumeTakesNothingFromTheDisk(t *testing.T) {
 	require.True(t, v.runs("head -c 100000 /dev/zero | dd of=new bs=5000 status=none"))
 }
 
+func TestFullVolume_IsRefusedIfAnOpenFileWouldEscapeIt(t *testing.T) {
+	r := newRig(t, "freezer")
+	v := newVolume(r, "mount --bind "+t.TempDir()+" %[1]s && exec 7>>%[1]s/log")
+	f := fault(KindFillDisk)
+	f.Path = v.path
+	require.Contains(t, one(t, r.node, f, StateNotSupported).Message, "/log, which is open already")
+}
+
 func TestSmallVolumeIsFilled(t *testing.T) {
 	r := newRig(t, "freezer")
 	v := newVolume(r, "mount -t tmpfs -o size=16m tmpfs %s")
