@@ -86,7 +86,7 @@ func TestDiff_JUnitCountsEveryFact(t *testing.T) {
 // compared returns a report of these facts, which are equal except for those of the target that are unknown.
 func compared(t *testing.T, equal, unread int) parity.Report {
 	t.Helper()
-	here, target := parity.Facts{}, parity.Facts{Name: "staging"}
+	here, target := parity.Facts{}, parity.Facts{Name: "staging", Absent: []string{"postgres", "redis"}}
 	keys := []string{"patroni.ttl", "patroni.loop_wait", "patroni.retry_timeout"}
 	for i, key := range keys[:equal+unread] {
 		here.Add(key, "30", "")

@@ -24,11 +24,11 @@ func TestMinimumMachine_RunsTheWholeStack(t *testing.T) {
 
 	run := func(args ...string) string {
 		t.Helper()
-		return ok(t, append(args, "--name", cluster, "--set", "ports=auto")...).all()
+		return ok(t, append(args, "--yes", "--name", cluster, "--set", "ports=auto")...).all()
 	}
 	defer run("reset", "--confirm", "yes-delete-all-data")
 	require.Contains(t, run("up", "--timeout", "15m"), "All services healthy")
-	run("drill", "leader-kill", "--yes")
+	run("drill", "leader-kill")
 	content, err := os.ReadFile(files.peak)
 	require.NoError(t, err)
 	peak, err := strconv.Atoi(strings.TrimSpace(string(content)))
