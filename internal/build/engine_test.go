@@ -271,3 +271,34 @@ func TestEnsure_TrustsTheHostInEachStage(t *testing.T) {
 	require.NoError(t, err)
 	require.NotContains(t, string(env), "/ca.crt", "the variables exist only during the build")
 }
+
+func TestEnsure_BuildsFromOtherServicesAndContexts(t *testing.T) {
+	used, err := engine.Detect(t.Context(), "auto")
+	if err != nil {
+		t.Skip("no container engine: ", err)
+	}
+	b := &Builder{
+		Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),
+	}
+	service := func(name, text string, files map[string]string) project.App {
+		return project.App{
+			Name: name, Kind: project.KindDockerfile, Path: folder(t, files), DockerfileText: text,
+			Container: &project.Container{},
+		}
+	}
+	text, want := "FROM shop-base\nCOPY --from=shared b /b\n", "base\nshared\n"
+	if b.hasBuildKit(t.Context()) {
+		text, want = text+"RUN --mount=type=secret,id=token cat /run/secrets/token >>/b\n", want+"s3"
+	}
+	web := service("web", text, nil)
+	web.BuildSecrets = map[string]string{"token": "s3"}
+	web.Uses = map[string]project.App{
+		"shop-base": service("base", "FROM debian:trixie-slim\nRUN echo base >/a\n", nil),
+		"shared":    service("shared", "FROM scratch\nCOPY . /\n", map[string]string{"b": "shared\n"}),
+	}
+	image, err := b.Ensure(t.Context(), web)
+	require.NoError(t, err)
+	out, err := used.Output(t.Context(), "run", "--rm", "--network=none", image.Ref, "cat", "/a", "/b")
+	require.NoError(t, err)
+	require.Equal(t, strings.TrimSpace(want), strings.TrimSpace(string(out)))
+}

@@ -102,6 +102,9 @@ func (b *Builder) own(ctx context.Context, app project.App) (own, error) {
 		return o, fmt.Errorf("read the Dockerfile: %w", err)
 	}
 	o.file = parseBuildFile(text).only(app.Target)
+	if o.file, err = b.withUsed(ctx, app, o.file); err != nil {
+		return o, err
+	}
 	o.syntax, o.bases = o.file.syntax(), o.file.bases(app.BuildArgs)
 	o.sources = dockerfile.Parse(string(o.file.text())).Sources()
 	names, err := sources(app.Path, o.sources)
@@ -113,16 +116,31 @@ func (b *Builder) own(ctx context.Context, app project.App) (own, error) {
 	}
 	o.image = images.Image{
 		Name: b.name(app) + "-build", Context: app.Path, Only: names, Target: app.Target, Takes: time.Minute,
-		Args: maps.Clone(app.BuildArgs),
+		Args: maps.Clone(app.BuildArgs), Secrets: app.BuildSecrets,
 	}
 	if !o.file.needsBuildKit() || !b.hasBuildKit(ctx) {
-		o.syntax = ""
+		o.syntax, o.image.Secrets = "", nil
 		o.file, o.impossible = o.file.classic()
 		o.image.Args = o.file.platformArgs()
 		maps.Copy(o.image.Args, app.BuildArgs)
 	}
 	o.image.Recipe = o.file.withoutSyntax().text()
 	return o, nil
+}
+
+// withUsed makes the images of other services and of further contexts that a Dockerfile names, and puts them into it.
+func (b *Builder) withUsed(ctx context.Context, app project.App, file buildFile) (buildFile, error) {
+	refs := map[string]string{}
+	for _, one := range file.bases(app.BuildArgs) {
+		if used, found := app.Uses[one.ref]; found {
+			image, err := b.Ensure(ctx, used)
+			if err != nil {
+				return file, err
+			}
+			refs[one.word] = image.Ref
+		}
+	}
+	return file.withBases(refs), nil
 }
 
 // hasBuildKit reports whether the engine has a builder with the features of BuildKit.

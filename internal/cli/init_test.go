@@ -142,7 +142,7 @@ func TestInit_StopsAtAComposeFileThatCannotBeRead(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "compose.yaml"), []byte("services:\n  a:\n\timage: a\n"), 0o644))
 	ui := &UI{Out: &bytes.Buffer{}, Err: &bytes.Buffer{}, Format: Text}
 	err := ui.Init(t.Context(), folder, InitOptions{})
-	require.ErrorContains(t, err, "line 3: found character that cannot start any token")
+	require.ErrorContains(t, err, "line 3: found character that cannot start any token; indent with spaces")
 	require.NoFileExists(t, filepath.Join(folder, project.File))
 }
 
@@ -178,6 +178,9 @@ func TestUp_DryRunNeedsNoCluster(t *testing.T) {
 	require.Contains(t, out.String(), "kind: PawsEnvironment")
 	require.Contains(t, out.String(), "# Variables of backend: DB_PASSWORD")
 	require.Contains(t, notes.String(), "MAIL_KEY has no value")
+	require.Regexp(t,
+		`(?m)^backend\n +build +.*backend/Dockerfile\n +command +npm start -- --key HIDDEN\n +ports +8080:8080$`,
+		notes.String())
 	require.NotContains(t, out.String()+notes.String(), "hunter2", "the value of a variable")
 	entries, err := os.ReadDir(folder)
 	require.NoError(t, err)

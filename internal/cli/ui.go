@@ -40,7 +40,9 @@ type UI struct {
 	Symbols, Colour bool
 	// Asks is set if a user can answer questions, and Redraws if the progress can redraw a line.
 	Asks, Redraws bool
-	Width         int
+	// Terminal is set if a person reads Out.
+	Terminal bool
+	Width    int
 	// Interrupted ends the wait for an answer.
 	Interrupted <-chan struct{}
 	// Rename, if set, replaces the names of commands in messages. A kubectl plugin is called in another way.
@@ -53,9 +55,10 @@ func NewUI(noSymbols bool) *UI {
 	dumb := os.Getenv("TERM") == "dumb"
 	ui := &UI{
 		In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Format: Text,
-		Symbols: !noSymbols && utf8Locale(),
-		Colour:  out && !dumb && os.Getenv("NO_COLOR") == "",
-		Asks:    in && errs, Redraws: errs && !dumb && !noSymbols,
+		Symbols:  !noSymbols && utf8Locale(),
+		Colour:   out && !dumb && os.Getenv("NO_COLOR") == "",
+		Terminal: out,
+		Asks:     in && errs, Redraws: errs && !dumb && !noSymbols,
 	}
 	if width, _, err := term.GetSize(int(os.Stderr.Fd())); err == nil {
 		ui.Width = width

@@ -40,9 +40,20 @@ func (a *App) Up(ctx context.Context, o UpOptions) error {
 
 // showPreview prints the environment that Up would apply.
 func (ui *UI) showPreview(preview *start.Preview) error {
+	if ui.Format == Text && !ui.Quiet {
+		for _, s := range preview.Services {
+			ui.Note("%s", s.Name)
+			rows(ui.Err, "  ", s.Lines)
+		}
+		ui.Note("")
+	}
 	ui.ShowNotes(preview.Notes)
 	ui.showWants(preview.Wants)
 	return ui.Show(preview, func(out io.Writer) {
+		if ui.Terminal && !ui.Quiet { // the resource would push all of this off the screen
+			_, _ = fmt.Fprintln(out, "The Kubernetes resource: pawskind up --dry-run | less")
+			return
+		}
 		_, _ = out.Write(preview.YAML)
 		comment := func(format string, args ...any) { _, _ = fmt.Fprintln(out, logs.Plain(fmt.Sprintf(format, args...))) }
 		for _, app := range slices.Sorted(maps.Keys(preview.Variables)) {

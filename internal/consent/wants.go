@@ -3,6 +3,7 @@ package consent
 
 import (
 	"cmp"
+	"maps"
 	"net"
 	"path/filepath"
 	"slices"
@@ -78,7 +79,9 @@ func List(f Facts) (list []Want) {
 			list = append(list, Want{kind, f.Resolve(path), service})
 		}
 	}
-	for _, app := range f.Stack.Apps {
+	for apps := slices.Clone(f.Stack.Apps); len(apps) > 0; apps = apps[1:] {
+		app := apps[0]
+		apps = slices.AppendSeq(apps, maps.Values(app.Uses))
 		add(Build, app.Name, app.Path)
 		if file := filepath.Join(app.Path, cmp.Or(app.Dockerfile, "Dockerfile")); app.Path != "" &&
 			!project.Within(f.Resolve(app.Path), f.Resolve(file)) {

@@ -85,7 +85,8 @@ func Environment(
 	if !knowsNames(command, hooks) {
 		own = names.Replace(own, hosts)
 	}
-	delete(own, "HOME") // the container's
+	delete(own, "HOME") // these are the container's
+	delete(own, "PATH")
 	own["PORT"], own["SERVER_PORT"] = fmt.Sprint(port), fmt.Sprint(port)
 	for name, option := range map[string]string{"NODE_OPTIONS": hooks.NodeOptions, "JDK_JAVA_OPTIONS": hooks.JavaOptions} {
 		if option != "" {

@@ -32,7 +32,7 @@ func readProjectFiles(ctx context.Context, config *project.Config) projectFiles 
 		p.apps = stack.Apps
 	}
 	if config.Compose != "" {
-		if loaded, err := compose.Load(ctx, config.Root, config.Compose); err == nil {
+		if loaded, err := compose.Load(ctx, config.Root, config.Compose, config.ComposeOptions); err == nil {
 			p.compose = loaded
 		}
 	}

@@ -37,6 +37,10 @@ type App struct {
 	Target string `json:"target,omitempty"`
 	// BuildArgs are the arguments of the Dockerfile.
 	BuildArgs map[string]string `json:"buildArgs,omitempty"`
+	// Uses are the images that are made before, by the name that the Dockerfile has for them.
+	Uses map[string]App `json:"-"`
+	// BuildSecrets are the contents of the secrets that the Dockerfile can mount.
+	BuildSecrets map[string]string `json:"-"`
 	// Image is the finished image of KindImage.
 	Image string `json:"image,omitempty"`
 	// Port is where the app listens.
@@ -201,6 +205,8 @@ type Stack struct {
 	Private []string `json:"-"`
 	// Files are the Compose files that were read, relative to the project's folder.
 	Files []string `json:"-"`
+	// Profiles are those of its services that are not active.
+	Profiles []string `json:"-"`
 	// Notes are what a user should know or check, in the order of the files.
 	Notes []Note `json:"notes,omitempty"`
 }

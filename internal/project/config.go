@@ -59,6 +59,8 @@ type Config struct {
 	chosen map[string]int
 	// Compose is the absolute path of the project's Compose file. Its services run in the environment.
 	Compose string
+	// ComposeOptions are the further files and the profiles.
+	ComposeOptions ComposeOptions
 	// Databases say how databases of the Compose file run, by the names of their services: image for their own image, ha
 	// for the environment's highly available one.
 	Databases map[string]string
@@ -249,7 +251,7 @@ func Settings() []Setting {
 				return ""
 			},
 		},
-		path("compose", "Compose file with the project's services", func(c *Config) *string { return &c.Compose }),
+		composeSetting, profilesSetting,
 		path("dataDir", "folder of the volumes", func(c *Config) *string { return &c.DataDir }),
 		text("dataIn", "place of new data: folder, volume (of the container engine) or auto",
 			func(c *Config) *string { return &c.DataIn }, oneOf(DataInAuto, DataInFolder, DataInVolume)),

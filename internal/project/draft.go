@@ -19,6 +19,8 @@ type Draft struct {
 	Name string
 	// Compose is the Compose file, relative to Root. It can be empty.
 	Compose string
+	// More are the further Compose files, and the profiles.
+	More ComposeOptions
 	// Ports are the host ports of the databases that the project uses.
 	Ports Ports
 	// Apps are the apps that the Compose file lacks, and the fields of others that it has wrong.
@@ -39,7 +41,17 @@ func (d Draft) Render() string {
 	b.WriteString("name: " + quote(d.Name) + "\n")
 	if d.Compose != "" {
 		b.WriteString("# Services, variables and passwords are read from this file at each start.\n")
-		b.WriteString("compose: " + quote(d.Compose) + "\n")
+		files := quote(d.Compose)
+		for _, file := range d.More.Files {
+			files += ", " + quote(d.relative(file))
+		}
+		if len(d.More.Files) > 0 {
+			files = "[" + files + "]"
+		}
+		b.WriteString("compose: " + files + "\n")
+	}
+	if len(d.More.Profiles) > 0 {
+		b.WriteString("composeProfiles: [" + strings.Join(d.More.Profiles, ", ") + "]\n")
 	}
 	if d.Ports != (Ports{}) {
 		b.WriteString("ports:\n")

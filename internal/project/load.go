@@ -205,6 +205,10 @@ func (l *loader) mapping(name, prefix string, node *yaml.Node) {
 			}
 		case key == "source" && prefix == "":
 			l.config.SourceIgnored = origin
+		case value.Kind == yaml.SequenceNode && slices.Contains(listKeys, key):
+			var list []string
+			l.decode(origin, key, value, &list)
+			l.set(key, strings.Join(list, ","), origin)
 		case value.Kind == yaml.ScalarNode:
 			l.set(key, value.Value, origin)
 		case !isKey(key):

@@ -21,7 +21,7 @@ func Unmarshal(content []byte, into any) error {
 		return err
 	}
 	if err := yaml.Unmarshal(content, &document); err != nil || document.Kind == 0 {
-		return err
+		return explain(content, err)
 	}
 	if err := Check(&document); err != nil {
 		return err

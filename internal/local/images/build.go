@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/local/engine"
@@ -185,6 +186,11 @@ func (b *Builder) command(ctx context.Context, image Image, ref string, force bo
 		// The command takes a secret from its environment, so it is not in the list of processes. Other names, such as
 		// BASH_ENV, could run programs of the project on this machine.
 		args, env = append(args, "--build-arg", key), append(env, key+"="+image.Args[key])
+	}
+	for i, name := range slices.Sorted(maps.Keys(image.Secrets)) {
+		if variable := fmt.Sprint("PAWSKIND_BUILD_SECRET_", i); !strings.ContainsAny(name, `,"`) { // further options
+			args, env = append(args, "--secret=id="+name+",env="+variable), append(env, variable+"="+image.Secrets[name])
+		}
 	}
 	command := exec.CommandContext(ctx, b.Engine.Kind, append(args, "-")...)
 	command.Env = env

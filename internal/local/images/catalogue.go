@@ -26,6 +26,8 @@ type Image struct {
 	Target string
 	// Labels are added to the image. They do not change its tag.
 	Labels map[string]string
+	// Secrets are the contents that the build can mount, by their names. They do not change its tag.
+	Secrets map[string]string
 	// Only limits the context to these files.
 	Only []string
 	// Member adds the program member of the checkout to the context.

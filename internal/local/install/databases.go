@@ -224,6 +224,15 @@ func Notes(stack project.Stack) []project.Note {
 				db.Service, name, patroni.Minimums[name], db.Parameters[name],
 			)})
 		}
+		kept := postgresParameters(db.Parameters)
+		if dropped := slices.DeleteFunc(slices.Sorted(maps.Keys(db.Parameters)), func(name string) bool {
+			_, applies := kept[name]
+			return applies || name == "listen_addresses"
+		}); len(dropped) > 0 {
+			notes = append(notes, project.Note{Text: fmt.Sprintf(
+				"These settings of %s do not apply, because the operator sets them: %s", db.Service, strings.Join(dropped, ", "),
+			)})
+		}
 		if db.Version == "" {
 			notes = append(notes, project.Note{
 				Text: db.Service + " names no version, so it is PostgreSQL 17. To choose another, add to pawskind.yaml: " +

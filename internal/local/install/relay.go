@@ -200,6 +200,18 @@ func (c *Client) AppVariables(ctx context.Context, namespace, app string) (map[s
 	}
 	secrets := map[string]*corev1.Secret{}
 	values := map[string]string{}
+	for _, from := range deployment.Spec.Template.Spec.Containers[0].EnvFrom { // those of a Compose service
+		if from.SecretRef == nil {
+			continue
+		}
+		secret, err := c.Kube.CoreV1().Secrets(namespace).Get(ctx, from.SecretRef.Name, metav1.GetOptions{})
+		if err != nil {
+			return nil, fmt.Errorf("read the Secret %s: %w", from.SecretRef.Name, err)
+		}
+		for name, value := range secret.Data {
+			values[name] = string(value)
+		}
+	}
 	for _, v := range deployment.Spec.Template.Spec.Containers[0].Env {
 		if v.ValueFrom == nil {
 			values[v.Name] = expand(v.Value, values)

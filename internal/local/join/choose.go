@@ -27,7 +27,7 @@ func Choose(ctx context.Context, c *project.Config, stay bool, name string) erro
 		return noComposeFile(c.Root)
 	}
 	if name == "" {
-		loaded, err := compose.Load(ctx, c.Root, file)
+		loaded, err := compose.Load(ctx, c.Root, file, c.ComposeOptions)
 		if err != nil {
 			return err
 		}

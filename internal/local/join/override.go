@@ -41,5 +41,8 @@ func Command(c *project.Config) string {
 		}
 		command += " -f " + project.Relative(OverrideFile(c))
 	}
+	for _, profile := range c.ComposeOptions.Profiles {
+		command += " --profile " + profile
+	}
 	return command + " up"
 }

@@ -48,7 +48,7 @@ func (s *Service) ClientVariables(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	loaded, err := compose.Load(ctx, s.workspace.Config.Root, joined.File)
+	loaded, err := compose.Load(ctx, s.workspace.Config.Root, joined.File, s.workspace.Config.ComposeOptions)
 	if err != nil {
 		return nil, err
 	}

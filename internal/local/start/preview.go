@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -32,6 +33,8 @@ type Preview struct {
 	// Wants is what the project gets beyond its own folder, if the user agrees.
 	Wants []consent.Want `json:"wants,omitempty"`
 	Notes []project.Note `json:"notes,omitempty"`
+	// Services are what a person can hold against the Compose file.
+	Services []Service `json:"-"`
 	// YAML is the text of the environment.
 	YAML []byte `json:"-"`
 }
@@ -50,7 +53,7 @@ func NewPreview(ctx context.Context, w *workspace.Workspace) (*Preview, error) {
 		return nil, fmt.Errorf("write the environment: %w", err)
 	}
 	p := &Preview{Variables: map[string][]string{}, Notes: stack.Notes, Addresses: w.Addresses(env), YAML: text}
-	p.Wants = consent.Of(w.Config, env)
+	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(stack, env)
 	if stack.Postgres != nil {
 		for _, script := range stack.Postgres.InitScripts {
 			p.InitScripts = append(p.InitScripts, project.Relative(script))
@@ -98,6 +101,8 @@ func hideSecrets(env *v1alpha1.PawsEnvironment, stack project.Stack) {
 	}
 }
 
+var plainPath = regexp.MustCompile(`^(/[a-z]{1,12})+/[\w.-]+$`)
+
 // secretWords matches the values of secrets as whole words. A value that also stands in the open, such as the name of a
 // user or a service, is no secret. It is nil if there are none.
 func secretWords(stack project.Stack) *regexp.Regexp {
@@ -108,6 +113,13 @@ func secretWords(stack project.Stack) *regexp.Regexp {
 	}
 	for _, app := range stack.Apps {
 		open[app.Name] = true
+		for _, word := range slices.Concat(app.Entrypoint, app.Command) {
+			if plainPath.MatchString(word) { // hiding a folder's name would show that it is a password
+				for name := range strings.SplitSeq(path.Dir(word), "/") {
+					open[name] = true
+				}
+			}
+		}
 		for name, value := range app.Env {
 			if parity.IsSecret(name) {
 				values = append(values, value)

@@ -33,9 +33,15 @@ func (w *Workspace) Addresses(env *v1alpha1.PawsEnvironment) []Address {
 		}
 	}
 	user, name := w.DatabaseLogin()
+	login := "paws360@"
+	if stack := w.Config.Stack; stack != nil && stack.Redis != nil { // the login of the Compose file
+		if login = ""; stack.Redis.Password != "" {
+			login = "default@"
+		}
+	}
 	return append(list,
 		Address{"PostgreSQL", "postgresql://" + user + "@" + at(w.Config.Ports.Postgres) + "/" + name},
-		Address{"Redis", cache + "://paws360@" + at(w.Config.Ports.Redis)})
+		Address{"Redis", cache + "://" + login + at(w.Config.Ports.Redis)})
 }
 
 // furtherAddresses returns the addresses of the ports that an app publishes besides its main one.

@@ -42,7 +42,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 		return stack, err
 	}
 	if joined != nil {
-		stack, err = compose.Read(ctx, config.Root, joined.File,
+		stack, err = compose.ReadWith(ctx, config.Root, joined.File, config.ComposeOptions,
 			compose.Databases{Choices: config.Databases, Joined: joined.Name})
 		if err == nil && stack.Postgres == nil && stack.Redis == nil {
 			err = problem.New(problem.ComposeInvalid, "%s has no database that pawskind can replace", joined.File)
@@ -62,7 +62,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 		if err != nil {
 			return stack, problem.New(problem.ComposeInvalid, "cannot find %s", config.Compose).Because(err)
 		}
-		if stack, err = compose.Read(ctx, config.Root, file, compose.Databases{
+		if stack, err = compose.ReadWith(ctx, config.Root, file, config.ComposeOptions, compose.Databases{
 			Choices: config.Databases,
 			Stored:  install.StoredDatabases(cmp.Or(config.ShapeOf, config.ClusterData()), config.Namespace),
 		}); err != nil {
@@ -73,6 +73,12 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 			// check that includes the database would do so in each failover.
 			stack.Apps[i].Drill, stack.Apps[i].Health = stack.Apps[i].Health, ""
 		}
+	}
+	onlyDatabases := config.File != "" && config.Compose == "" && len(config.Apps) == 0
+	if file := compose.Find(config.Root); file != "" && onlyDatabases {
+		stack.Notes = append(stack.Notes, project.Note{
+			File: file, Text: "It is not used, so only databases run. Add to " + project.File + ": compose: " + file,
+		})
 	}
 	stack = config.Hide(stack.Merge(config.Apps))
 	stack.Notes = append(stack.Notes, install.Notes(stack)...)

@@ -18,9 +18,9 @@ func TestTarget_ComposeVariables(t *testing.T) {
 			},
 			want: map[string]string{connections: "300"},
 		},
-		"the default of a variable that nobody sets": {
+		"the default of a variable that the server can set": {
 			files: map[string]string{"docker-compose.staging.yml": settings},
-			want:  map[string]string{connections: "100"},
+			want:  map[string]string{connections: "unknown"},
 		},
 		"a variable that only staging sets": {
 			files: map[string]string{

@@ -95,10 +95,11 @@ func fullImage(image string) string {
 	return image + ":latest"
 }
 
-// build fills in how the app's image is built.
-func (r *reader) build(app *project.App, s types.ServiceConfig) {
+// build fills in how the app's image is built. before are the services that wait for it.
+func (r *reader) build(app *project.App, s types.ServiceConfig, before ...string) {
 	app.Kind, app.Path, app.Target = project.KindDockerfile, s.Build.Context, s.Build.Target
 	app.BuildArgs = s.Build.Args.ToMapping()
+	r.addBuildInputs(app, s, append(before, s.Name))
 	if app.DockerfileText = s.Build.DockerfileInline; app.DockerfileText != "" {
 		return
 	}

@@ -62,6 +62,10 @@ func (r *reader) postgres() *project.Database {
 	if d.Password == "" && !m.elects() && !isProvided(first) {
 		d.Trust = true
 	}
+	if major, err := strconv.ParseFloat(d.Version, 64); err == nil && major < 14 && !d.Trust {
+		r.note(r.lines.find(first.Name, "image", ""), "%s has passwords as SCRAM, not as MD5. "+
+			"A driver from before 2018, or a pooler that has only an MD5 hash, cannot log in", first.Name)
+	}
 	d.Locale = r.locale(first)
 	d.PostGIS = imageName(BaseImage(first)) == "postgis"
 	if m.patroni != nil {

@@ -225,3 +225,22 @@ func inUserInfo(before, after string) bool {
 }
 
 func sortedKeys[V any](values map[string]V) []string { return slices.Sorted(maps.Keys(values)) }
+
+var throughHost = regexp.MustCompile(`host\.docker\.internal:(\d+)`)
+
+// noteOwnPorts notes the variables that lead to a service by the port that it publishes on this machine.
+func (r *reader) noteOwnPorts(apps []project.App) {
+	for _, app := range apps {
+		for _, key := range sortedKeys(app.Env) {
+			match := throughHost.FindStringSubmatch(app.Env[key])
+			for _, name := range r.names() {
+				for _, p := range r.project.Services[name].Ports {
+					if match != nil && p.Published == match[1] {
+						r.note(r.lines.find(r.serviceOf(app.Name), "environment", key), "%s of %s leads to port %s of this "+
+							"machine, which only 127.0.0.1 has. Use %s:%d, or set bind", key, app.Name, match[1], name, p.Target)
+					}
+				}
+			}
+		}
+	}
+}

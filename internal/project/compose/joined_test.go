@@ -97,7 +97,7 @@ services:
   other: {image: other, environment: {DB_USER: me}}
   db: {provider: {type: pawskind}}
 `), 0o600))
-	loaded, err := Load(t.Context(), folder, "compose.yaml")
+	loaded, err := Load(t.Context(), folder, "compose.yaml", project.ComposeOptions{})
 	require.NoError(t, err)
 	require.Equal(t, []string{"URL"}, loaded.OwnVariables("db", "DB_"))
 }

@@ -43,8 +43,27 @@ func (r *reader) ownReason(m *member, handMade bool) string {
 		return "it loads " + libraries
 	case r.listensOn(m.kind, s) != "" && !handMade:
 		return "it listens on port " + r.listensOn(m.kind, s)
+	case r.sharesSocket(m) != "":
+		return r.sharesSocket(m) + " mounts the folder of its socket"
 	case m.kind == postgres && m.part == leader:
-		return r.scriptReason(m)
+		return cmp.Or(r.initReason(s), r.scriptReason(m))
+	}
+	return ""
+}
+
+var socketFolder = regexp.MustCompile(`^(/var)?/run/(postgresql|redis)|sock`)
+
+// sharesSocket returns the app that mounts the folder of a server's socket, or "".
+func (r *reader) sharesSocket(m *member) string {
+	for _, own := range m.Volumes {
+		for _, name := range r.names() {
+			shares := slices.ContainsFunc(r.project.Services[name].Volumes, func(v types.ServiceVolumeConfig) bool {
+				return v.Source != "" && v.Source == own.Source
+			})
+			if shares && socketFolder.MatchString(own.Target) && !r.isServer(name) {
+				return name
+			}
+		}
 	}
 	return ""
 }

@@ -16,6 +16,15 @@ var ParameterOptions = map[string]string{
 	"-N": "max_connections", "-B": "shared_buffers", "-S": "work_mem", "-p": portParameter,
 }
 
+// bitnamiParameters are the variables of Bitnami's image that stand for a parameter.
+var bitnamiParameters = map[string]string{
+	"POSTGRESQL_MAX_CONNECTIONS": "max_connections", "POSTGRESQL_TIMEZONE": "timezone",
+	"POSTGRESQL_LOG_TIMEZONE": "log_timezone", "POSTGRESQL_WAL_LEVEL": "wal_level",
+	"POSTGRESQL_STATEMENT_TIMEOUT": "statement_timeout", "POSTGRESQL_CLIENT_MIN_MESSAGES": "client_min_messages",
+	"POSTGRESQL_DEFAULT_TRANSACTION_ISOLATION": "default_transaction_isolation",
+	"POSTGRESQL_LOG_CONNECTIONS":               "log_connections", "POSTGRESQL_LOG_DISCONNECTIONS": "log_disconnections",
+}
+
 const portParameter = "port"
 
 var assignment = regexp.MustCompile(`^([A-Za-z_][\w.-]*)=(?s:(.*))$`)
@@ -31,6 +40,15 @@ func postgresOptions(s types.ServiceConfig) (parameters map[string]string, other
 		return match != nil
 	}
 	words := optionsOf(slices.Concat(s.Entrypoint, s.Command))
+	if env := s.Environment.ToMapping(); strings.Contains(s.Image, "bitnami") {
+		for variable, name := range bitnamiParameters {
+			if env[variable] != "" {
+				parameters[name] = env[variable]
+			}
+		}
+		flags, _ := shellquote.Split(env["POSTGRESQL_EXTRA_FLAGS"]) // the image would not start
+		words = slices.Concat(flags, words)
+	}
 	for i := 0; i < len(words); i++ {
 		word, next := words[i], ""
 		if i+1 < len(words) {
@@ -89,8 +107,29 @@ func (r *reader) parameters(s types.ServiceConfig) map[string]string {
 	maps.DeleteFunc(found, func(name, _ string) bool {
 		return slices.Contains([]string{"config_file", "hba_file", portParameter}, name)
 	})
+	if zone := r.setting(s, "TZ"); found["timezone"] == "" && zoneName.MatchString(zone) && !utcName.MatchString(zone) {
+		found["timezone"] = zone // initdb writes it into the settings
+	}
 	if len(found) == 0 {
 		return nil
 	}
 	return found
+}
+
+var (
+	zoneName = regexp.MustCompile(`^[A-Z][\w+-]*(/[\w+-]+){0,2}$`)
+	utcName  = regexp.MustCompile(`^(Etc/)?(UTC|GMT)$`)
+	// usualInitOption matches the options of initdb that are translated, or that the environment has, too.
+	usualInitOption = regexp.MustCompile(`(?i)(-E ?|--encoding[= ])\W?(utf-?8|unicode)\W?|--data-checksums|(^| )-k\b|` +
+		`--(auth[\w-]*|locale|lc-(collate|ctype|messages)|icu-locale|builtin-locale|locale-provider|waldir)[= ]\S+|` +
+		`--no-(sync|instructions)|-A \S+|["']`)
+)
+
+// initReason returns the options of initdb that the environment's PostgreSQL was not created with, or "".
+func (r *reader) initReason(s types.ServiceConfig) string {
+	options := r.setting(s, "POSTGRES_INITDB_ARGS", "POSTGRESQL_INITDB_ARGS")
+	if rest := strings.TrimSpace(usualInitOption.ReplaceAllString(options, "")); rest != "" {
+		return "it is created with " + rest
+	}
+	return ""
 }

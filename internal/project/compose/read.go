@@ -27,7 +27,14 @@ import (
 // Read reads a Compose file. A relative name starts at root. Its override file, .env and the COMPOSE_ variables have
 // the same effect as for docker compose.
 func Read(ctx context.Context, root, file string, databases Databases) (project.Stack, error) {
-	loaded, err := load(ctx, root, file, databases.Joined, false)
+	return ReadWith(ctx, root, file, project.ComposeOptions{}, databases)
+}
+
+// ReadWith is Read with further files and profiles.
+func ReadWith(
+	ctx context.Context, root, file string, more project.ComposeOptions, databases Databases,
+) (project.Stack, error) {
+	loaded, err := load(ctx, request{root: root, file: file, name: databases.Joined, ComposeOptions: more})
 	if err != nil {
 		return project.Stack{}, err
 	}
@@ -81,12 +88,20 @@ func BaseImage(s types.ServiceConfig) string {
 }
 
 // Load loads a Compose file and those that docker compose would merge into it. Variables and files may be missing.
-func Load(ctx context.Context, root, file string) (*Project, error) {
-	return load(ctx, root, file, "", true)
+func Load(ctx context.Context, root, file string, more project.ComposeOptions) (*Project, error) {
+	return load(ctx, request{root: root, file: file, incomplete: true, ComposeOptions: more})
 }
 
-func load(ctx context.Context, root, file, name string, incomplete bool) (*Project, error) {
-	root, err := filepath.Abs(root)
+// request says what to load. name is that of the project; empty for its usual one.
+type request struct {
+	root, file, name string
+	incomplete       bool
+	project.ComposeOptions
+}
+
+func load(ctx context.Context, q request) (*Project, error) {
+	file, name, incomplete := q.file, q.name, q.incomplete
+	root, err := filepath.Abs(q.root)
 	if err != nil {
 		return nil, problem.New(problem.ComposeInvalid, "cannot find the folder %s", root).Because(err)
 	}
@@ -102,6 +117,12 @@ func load(ctx context.Context, root, file, name string, incomplete bool) (*Proje
 	options, err := projectOptions(location, name)
 	if err != nil {
 		return nil, unreadable(file, err)
+	}
+	if len(q.Files) > 0 { // as with several --file, there is no override file
+		options.ConfigPaths = append([]string{location}, q.Files...)
+	}
+	if len(q.Profiles) > 0 && os.Getenv(consts.ComposeProfiles) == "" {
+		_ = cli.WithProfiles(q.Profiles)(options) // it only keeps them
 	}
 	options.ConfigPaths = slices.DeleteFunc(options.ConfigPaths, func(file string) bool {
 		// Such as an override file whose lines are all comments.
@@ -211,6 +232,10 @@ func unreadable(file string, err error) error {
 	p := problem.New(problem.ComposeInvalid, "cannot read %s", file).Because(errors.New(text))
 	if match := missingEnvFile.FindStringSubmatch(text); match != nil {
 		p = p.Do("%s", createRemedy(match[1]))
+	}
+	if strings.Contains(text, "undefined service") {
+		p = p.Do("If another file or profile has it, name all in pawskind.yaml: compose: [FILE, FILE], " +
+			"composeProfiles: [NAME]")
 	}
 	return p
 }

@@ -30,6 +30,8 @@ type reader struct {
 	replaced map[string][]*member
 	proxies  []*member
 	notes    []project.Note
+	// buildReads are the files of the secrets of builds.
+	buildReads []project.Read
 }
 
 // newReader returns a reader. databases decide how its databases run.
@@ -69,7 +71,8 @@ func (r *reader) stack() project.Stack {
 		r.note(v.place, "%s has no value. Set it in .env or in the shell", v.name)
 	}
 	for _, name := range r.project.DisabledServiceNames() {
-		r.leaveOut(name, "profiles", "its profile is not active. Set COMPOSE_PROFILES to run it")
+		s.Profiles = appendNew(s.Profiles, r.project.DisabledServices[name].Profiles...)
+		r.leaveOut(name, "profiles", "its profile is not active. Add it to composeProfiles in pawskind.yaml")
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.project.Jobs)) {
 		r.note(place{file: r.lines.files[0].name}, "The job %s does not run: jobs are not supported", name)
@@ -82,6 +85,9 @@ func (r *reader) stack() project.Stack {
 		}
 	}
 	s.Postgres, s.Redis, s.Etcd = r.postgres(), r.redis(), r.etcd()
+	r.noteRemainder()
+	r.routeByLabels(s.Apps)
+	r.noteOwnPorts(s.Apps)
 	r.addRoutes(&s)
 	r.noteRoutes(s)
 	r.connect(&s)

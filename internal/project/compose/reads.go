@@ -44,6 +44,9 @@ func (r *reader) addReads(stack *project.Stack, services, named []string) {
 			add(name, r.project.Configs[config.Source].File)
 		}
 	}
+	for _, read := range r.buildReads {
+		add(read.Service, read.Path)
+	}
 	for _, file := range named {
 		if !slices.ContainsFunc(stack.Reads, func(read project.Read) bool { return read.Path == file }) {
 			add("", file)

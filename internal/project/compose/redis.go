@@ -127,18 +127,19 @@ func (r *reader) usedMasterNames() (names []string) {
 // appliedRedisSettings are those that the environment's Redis takes over.
 var appliedRedisSettings = []string{"databases", keyspaceEvents, evictionPolicy}
 
-// settingsOfFiles are those that are read from a settings file.
-var settingsOfFiles = append(
-	[]string{requirePass, "port", "loadmodule", "rename-command", "aclfile"}, appliedRedisSettings...)
-
 // ownRedisSettings are about the server's place, its persistence and its cluster. The environment has its own.
 var ownRedisSettings = []string{
 	requirePass, "appendonly", "appendfsync", "save", "dir", "dbfilename", "bind", "port", "protected-mode", "loglevel",
-	"logfile", "daemonize", "maxmemory", "masterauth", "replicaof", "slaveof", "timeout", "tcp-keepalive", "supervised",
+	"logfile", "daemonize", "masterauth", "replicaof", "slaveof", "tcp-keepalive", "supervised",
 	"pidfile", "include", "replica-announce-ip", "replica-announce-port", "repl-diskless-sync",
 	"stop-writes-on-bgsave-error", "appendfilename", "replica-read-only", "slave-read-only", "replica-priority",
 	"repl-diskless-load", "min-replicas-to-write", "min-replicas-max-lag",
 }
+
+// tuningSetting matches the settings of a usual file that change only speed, memory, persistence and replication.
+var tuningSetting = regexp.MustCompile(`^(rdb|aof-|auto-aof-|no-appendfsync|appenddirname|repl(ica)?-|slave-|` +
+	`(hash|list|set|zset|hll|stream)-|lazyfree|slowlog|latency|active|dynamic-hz|hz$|io-threads|tcp-backlog|jemalloc|` +
+	`oom-score|disable-thp|always-show|(set-)?proc-title|acllog|locale-collate|client-output|maxmemory-samples|sentinel)`)
 
 // noteRedisSettings keeps the settings that are applied, and notes the others.
 func (r *reader) noteRedisSettings(s types.ServiceConfig, settings map[string]string) {
@@ -147,10 +148,16 @@ func (r *reader) noteRedisSettings(s types.ServiceConfig, settings map[string]st
 		if slices.Contains(appliedRedisSettings, name) {
 			continue
 		}
-		delete(settings, name)
-		if !slices.Contains(ownRedisSettings, name) {
+		isOff := (name == "timeout" || name == "maxmemory") && settings[name] == "0"
+		if !slices.Contains(ownRedisSettings, name) && !tuningSetting.MatchString(name) && !isOff {
 			ignored = append(ignored, name)
 		}
+		delete(settings, name)
+	}
+	if i := slices.Index(ignored, "maxmemory"); i >= 0 {
+		ignored = slices.Delete(ignored, i, i+1)
+		r.note(r.lines.find(s.Name, "command", ""), "maxmemory of %s is 60 %% of spec.redis.resources.limits.memory: "+
+			"154 MB by default", s.Name)
 	}
 	if len(ignored) > 0 {
 		r.note(r.lines.find(s.Name, "command", ""), "These settings of %s are not applied: %s. To apply them, let it run "+
@@ -185,8 +192,7 @@ func redisSettings(s types.ServiceConfig, words []string) map[string]string {
 		content, _ := confined.ReadFile(settingsFile(s, word))
 		for line := range strings.Lines(string(content)) {
 			name, value, found := strings.Cut(strings.TrimSpace(line), " ")
-			// Most files repeat all defaults, so that only these are worth a note.
-			if found && slices.Contains(settingsOfFiles, strings.ToLower(name)) {
+			if found && !strings.HasPrefix(name, "#") {
 				settings[strings.ToLower(name)] = strings.Trim(strings.TrimSpace(value), `"'`)
 			}
 		}

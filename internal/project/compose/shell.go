@@ -23,6 +23,9 @@ func (r *reader) redisWords(s types.ServiceConfig) (words []string) {
 			command, _ = shellquote.Split(strings.NewReplacer("[", " ", "]", " ", ",", " ").Replace(stage.Command))
 		}
 	}
+	if flags := s.Environment["REDIS_EXTRA_FLAGS"]; flags != nil && strings.Contains(s.Image, "bitnami") {
+		command = append(command, strings.Fields(*flags)...)
+	}
 	for i, word := range command {
 		option, value, both := strings.Cut(word, " ")
 		switch {

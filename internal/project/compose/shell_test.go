@@ -2,6 +2,7 @@ package compose
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,7 +23,7 @@ func TestRead_ThePasswordThatRedisGets(t *testing.T) {
 		stack, err := Read(t.Context(), root, "compose.yaml", Databases{})
 		require.NoError(t, err)
 		require.Equal(t, want, stack.Redis.Password, command)
-		require.Equal(t, want == "", len(stack.Notes) == 1, "%s: %v", command, stack.Notes)
+		require.Equal(t, want == "", strings.Contains(textOf(stack.Notes), "password"), "%s: %v", command, stack.Notes)
 	}
 }
 

@@ -33,7 +33,7 @@ func isHostFolder(path string) bool {
 // volumes returns the volumes and mounts of a service. Files outside of the project are among its files, because only
 // folders can be mounted into the nodes.
 func (r *reader) volumes(s types.ServiceConfig, visited ...string) []project.Volume {
-	var list []project.Volume
+	list := r.watched(s)
 	for _, v := range s.Volumes {
 		volume := project.Volume{Target: v.Target, ReadOnly: v.ReadOnly}
 		at := r.lines.find(s.Name, "volumes", v.Target)
@@ -81,6 +81,8 @@ func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at pl
 	source := project.Resolve(v.Source)
 	info, err := os.Stat(source)
 	switch {
+	case strings.HasSuffix(v.Source, ".sock") && readsLabels(r.project.Services[service]):
+		return false // routeByLabels gives it the routes
 	case strings.HasSuffix(v.Source, ".sock") || err == nil && info.Mode()&os.ModeSocket != 0:
 		r.note(at, "%s runs without %s: programs in the cluster cannot control this machine%s", service, v.Source,
 			routesByLabel(r.project.Services[service].Image))

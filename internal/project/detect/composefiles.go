@@ -29,14 +29,14 @@ func (t *tree) composeFiles() []string {
 	var candidates []candidate
 	for _, folder := range t.names {
 		for _, name := range t.folders[folder] {
-			if !composeName.MatchString(name) || strings.Contains(name, "override") || !t.has(folder, name) {
+			isDefault := folder == "." && slices.Contains(cli.DefaultFileNames, name) // also if git ignores it
+			if !composeName.MatchString(name) || strings.Contains(name, "override") || !isDefault && !t.has(folder, name) {
 				continue
 			}
 			file := path.Join(folder, name)
 			services, built := composeServices(t.read(file))
 			// One that docker compose would use is never passed over in silence. Its reader reports the error.
-			unreadable := services < 0 && folder == "." && slices.Contains(cli.DefaultFileNames, name)
-			if services <= 0 && !unreadable {
+			if services == 0 || services < 0 && !isDefault {
 				continue
 			}
 			c := candidate{file, depth(folder) * 10, built}

@@ -81,7 +81,10 @@ func (f *Found) connect(s *Service) {
 	}
 	for _, u := range uses {
 		example := examples[u.name]
+		_, hasURL := examples["DATABASE_URL"]
+		_, isExample := examples[u.name]
 		switch value := connection(u.name); {
+		case hasURL && !isExample && postgresVariable.MatchString(u.name): // an app can refuse the URL beside its parts
 		case value != "" && slices.Contains(s.DependsOn, "postgres"):
 			s.Env[u.name] = value
 		case given.MatchString(u.name):
@@ -104,6 +107,14 @@ func (f *Found) connect(s *Service) {
 		}
 	}
 	f.Notes = append(f.Notes, unsetNote(s.Name, missing, s.Env)...)
+	rest := slices.DeleteFunc(sortedKeys(examples), func(name string) bool {
+		return given.MatchString(name) || provided.MatchString(name) || s.Env[name] != "" ||
+			slices.Contains(s.Secrets, name) || slices.ContainsFunc(missing, func(u use) bool { return u.name == name })
+	})
+	if len(rest) > 0 {
+		f.Notes = append(f.Notes, project.Note{File: path.Join(f.relative(s.Path), file),
+			Text: s.Name + " does not get these variables of the example: " + shorten(rest)})
+	}
 }
 
 // exampleFiles are the usual names of a file with examples of all variables.

@@ -48,12 +48,21 @@ func Find(root string) (Found, error) {
 	}
 	f := Found{tree: t, Compose: t.composeFiles()}
 	f.modules = t.modules()
-	f.recipes = t.recipes(f.modules)
+	recipes, others := withoutRepeats(t.recipes(f.modules))
+	f.recipes = recipes
 	f.Notes = f.noteSites()
+	if len(others) > 0 {
+		f.Notes = append(f.Notes, project.Note{Text: "These Dockerfiles are not used, because they seem to build " +
+			"the same server again, or a package: " + shorten(others)})
+	}
 	f.addServices()
 	f.name()
 	for i := range f.Services {
 		f.connect(&f.Services[i])
+		f.noteLocalLines(f.Services[i])
+		if s := f.Services[i]; s.Port > 0 && s.Origins["port"] == "" {
+			s.Origins["port"] = "a guess: the usual one"
+		}
 	}
 	publish(f.Services, nil)
 	return f, nil

@@ -70,6 +70,28 @@ func (t *tree) recipes(modules []module) []recipe {
 	return best
 }
 
+var packageFolder = regexp.MustCompile(`(^|/)(deb|debian|rpm|snap|apk|msi|installer)/`)
+
+// withoutRepeats leaves out the Dockerfiles that start the same command from the same files, or that make a package.
+func withoutRepeats(all []recipe) (kept []recipe, others []string) {
+	for _, r := range all {
+		if packageFolder.MatchString(r.file) && len(r.stage.Ports) == 0 || slices.ContainsFunc(kept, func(k recipe) bool {
+			return k.context == r.context && r.module != nil && k.module == r.module && k.stage.Command == r.stage.Command &&
+				slices.Equal(k.content.Sources(), r.content.Sources()) && slices.Equal(builtIn(k), builtIn(r))
+		}) {
+			others = append(others, r.file)
+		} else {
+			kept = append(kept, r)
+		}
+	}
+	return kept, others
+}
+
+var buildCommand = regexp.MustCompile(`(?m)^RUN .*\b(build|publish|package)\b.*$`)
+
+// builtIn returns the lines of a Dockerfile that compile, which tell the programs of one module apart.
+func builtIn(r recipe) []string { return buildCommand.FindAllString(r.text, -1) }
+
 // better reports whether a Dockerfile replaces another one for the same application.
 func better(a, b recipe) bool {
 	if a.file == b.file || a.context != b.context || a.module != b.module {

@@ -23,7 +23,7 @@ var (
 	javaVariable = regexp.MustCompile(`System\.getenv\("([A-Z][A-Z0-9_]+)"\)|@Value\("\$\{([A-Z][A-Z0-9_]+)\}"\)`)
 	// nodePort matches where a server listens: the fallback of PORT, or a number.
 	nodePort = regexp.MustCompile(`process\.env\.PORT\s*(?:\|\||\?\?)\s*["']?(\d{2,5})|` +
-		`(?:\.listen\(\s*|\b(?:const|let|var)\s+(?:port|PORT)\s*=\s*)(\d{2,5})\b`)
+		`(?:\.listen\(\s*(?:\{\s*port:\s*)?|\b(?:const|let|var)\s+(?:port|PORT)\s*=\s*)(\d{2,5})\b`)
 	nodeServer = regexp.MustCompile(`env\.PORT|\.listen\(|\bserve\(`)
 )
 

@@ -53,14 +53,14 @@ type Port struct {
 func Parse(content string) File {
 	var f File
 	args := map[string]string{}
-	for _, in := range instructions(content) {
-		if in.name == "FROM" {
+	for _, in := range Instructions(content) {
+		if in.Name == "FROM" {
 			f.Stages = append(f.Stages, from(in, args))
 			continue
 		}
 		if len(f.Stages) == 0 {
-			if in.name == "ARG" {
-				name, value, _ := strings.Cut(in.text, "=")
+			if in.Name == "ARG" {
+				name, value, _ := strings.Cut(in.Text, "=")
 				args[strings.TrimSpace(name)] = unquote(value)
 			}
 			continue
@@ -151,9 +151,9 @@ func (f File) Missing(context string) string {
 	return ""
 }
 
-func from(in instruction, args map[string]string) Stage {
-	words := withoutFlags(strings.Fields(in.text))
-	s := Stage{Line: in.line, Env: map[string]string{}}
+func from(in Instruction, args map[string]string) Stage {
+	words := withoutFlags(strings.Fields(in.Text))
+	s := Stage{Line: in.Line, Env: map[string]string{}}
 	if len(words) > 0 {
 		s.Base = expand(unquote(words[0]), args)
 	}
@@ -163,30 +163,30 @@ func from(in instruction, args map[string]string) Stage {
 	return s
 }
 
-func (s *Stage) add(in instruction, args map[string]string) {
-	switch in.name {
+func (s *Stage) add(in Instruction, args map[string]string) {
+	switch in.Name {
 	case "CMD", "ENTRYPOINT":
-		s.Command, s.CommandLine = strings.TrimSpace(s.Command+" "+in.text), in.line
-		if in.name == "ENTRYPOINT" {
-			s.Entrypoint = in.text
+		s.Command, s.CommandLine = strings.TrimSpace(s.Command+" "+in.Text), in.Line
+		if in.Name == "ENTRYPOINT" {
+			s.Entrypoint = in.Text
 		}
 	case "EXPOSE":
-		for _, word := range strings.Fields(in.text) {
+		for _, word := range strings.Fields(in.Text) {
 			number, protocol, _ := strings.Cut(expand(expand(word, s.Env), args), "/")
 			if port, err := strconv.Atoi(number); err == nil && protocol != "udp" {
-				s.Ports = append(s.Ports, Port{port, in.line})
+				s.Ports = append(s.Ports, Port{port, in.Line})
 			}
 		}
 	case "ENV":
-		for key, value := range variables(in.text) {
+		for key, value := range variables(in.Text) {
 			s.Env[key] = expand(expand(value, s.Env), args)
 		}
 	case "ARG":
-		if name, value, found := strings.Cut(in.text, "="); found {
+		if name, value, found := strings.Cut(in.Text, "="); found {
 			s.Env[strings.TrimSpace(name)] = unquote(value)
 		}
 	case "COPY", "ADD":
-		if c := local(expand(expand(in.text, s.Env), args)); len(c.Sources) > 0 {
+		if c := local(expand(expand(in.Text, s.Env), args)); len(c.Sources) > 0 {
 			s.Copies = append(s.Copies, c)
 		}
 	}

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// instruction is an instruction with the line where it begins.
-type instruction struct {
-	name, text string
-	line       int
+// Instruction is an instruction with the line where it begins.
+type Instruction struct {
+	Name, Text string
+	Line       int
 }
 
 var heredoc = regexp.MustCompile(`<<-?["']?([A-Za-z_][A-Za-z0-9_]*)["']?`)
 
-// instructions joins continued lines, and leaves out comments and the content of here-documents.
-func instructions(content string) []instruction {
-	var list []instruction
+// Instructions joins continued lines, and leaves out comments and the content of here-documents.
+func Instructions(content string) []Instruction {
+	var list []Instruction
 	var text []string
 	begin, end := 0, ""
 	for i, line := range strings.Split(content, "\n") {
@@ -37,11 +37,11 @@ func instructions(content string) []instruction {
 		if continued {
 			continue
 		}
-		in := instruction{text: strings.Join(text, " "), line: begin}
+		in := Instruction{Text: strings.Join(text, " "), Line: begin}
 		text = nil
-		in.name, in.text, _ = strings.Cut(in.text, " ")
-		in.name, in.text = strings.ToUpper(in.name), strings.TrimSpace(in.text)
-		if match := heredoc.FindStringSubmatch(in.text); match != nil && in.name != "CMD" {
+		in.Name, in.Text, _ = strings.Cut(in.Text, " ")
+		in.Name, in.Text = strings.ToUpper(in.Name), strings.TrimSpace(in.Text)
+		if match := heredoc.FindStringSubmatch(in.Text); match != nil && in.Name != "CMD" {
 			end = match[1]
 		}
 		list = append(list, in)

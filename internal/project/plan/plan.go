@@ -31,14 +31,15 @@ func Find(ctx context.Context, folder, name string) (Plan, error) {
 	if err != nil {
 		return Plan{}, err
 	}
-	if chosen := chosenCompose(folder); chosen != "" { // the user's own choice stays
+	chosen, more := chosenCompose(folder)
+	if chosen != "" { // the user's own choice stays
 		others := slices.DeleteFunc(found.Compose, func(file string) bool { return file == chosen })
 		found.Compose = append([]string{chosen}, others...)
 	}
 	if name == "" {
 		name = project.ValidName(filepath.Base(folder))
 	}
-	plan := Plan{Draft: project.Draft{Root: folder, Name: name}}
+	plan := Plan{Draft: project.Draft{Root: folder, Name: name, More: more}}
 	switch {
 	case len(found.Compose) > 0:
 		err = plan.useCompose(ctx, folder, found)
@@ -48,6 +49,10 @@ func Find(ctx context.Context, folder, name string) (Plan, error) {
 	default:
 		return plan, noApplication(folder, found.Notes)
 	}
+	if files, _ := confined.Glob(folder, ".devcontainer", "*compose*.y*ml"); len(files) > 0 && plan.Draft.Compose == "" {
+		plan.Stack.Notes = append(plan.Stack.Notes, project.Note{File: ".devcontainer/" + filepath.Base(files[0]),
+			Text: "It is not used, so the databases have pawskind's versions and logins. To use it, set compose"})
+	}
 	if plan.Draft.Compose == "" { // otherwise the Compose file has them
 		plan.Draft.Ports = hostPorts(plan.Stack)
 	}
@@ -55,16 +60,13 @@ func Find(ctx context.Context, folder, name string) (Plan, error) {
 }
 
 // chosenCompose returns the Compose file that an existing pawskind.yaml names, relative to the folder, or "".
-func chosenCompose(folder string) string {
+func chosenCompose(folder string) (file string, more project.ComposeOptions) {
 	config, err := project.Load(folder, nil, nil)
 	if err != nil || config.Compose == "" || config.Root != folder {
-		return ""
+		return "", more
 	}
-	file, err := filepath.Rel(folder, config.Compose)
-	if err != nil {
-		return ""
-	}
-	return file
+	file, _ = filepath.Rel(folder, config.Compose) // both are absolute
+	return file, config.ComposeOptions
 }
 
 // noApplication returns the problem that a folder has nothing to run, with the reason if it is known.
@@ -78,7 +80,7 @@ func noApplication(folder string, notes []project.Note) error {
 // useCompose takes the apps from the Compose file. From the sources it takes only what that file leaves to the
 // developer's machine.
 func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found) error {
-	file, stack, aside, err := readFirst(ctx, folder, found)
+	file, stack, aside, err := p.readFirst(ctx, folder, found)
 	if err != nil {
 		return err
 	}
@@ -101,10 +103,11 @@ func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found
 		p.Stack.Notes = append(p.Stack.Notes, project.Note{Text: text})
 	}
 	others := slices.DeleteFunc(slices.Clone(found.Compose), func(other string) bool {
-		return slices.Contains(stack.Files, other)
+		included := project.Read{Path: filepath.Join(folder, other)}
+		return slices.Contains(stack.Files, other) || slices.Contains(stack.Reads, included)
 	})
 	if len(others) > 0 {
-		text := "Other Compose files are not used: " + FirstOf(others)
+		text := "Other Compose files are not used: " + FirstOf(others) + ". To add one: compose: [FILE, FILE]"
 		p.Stack.Notes = append(p.Stack.Notes, project.Note{Text: text})
 	}
 	var declared []project.App
@@ -117,12 +120,11 @@ func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found
 
 // readFirst reads the first of the Compose files. If its Dockerfiles do not exist and have not just moved, it is set
 // aside, and the notes say why. Another file is then no better: it is for production or tests.
-func readFirst(ctx context.Context, folder string, found detect.Found) (
+func (p *Plan) readFirst(ctx context.Context, folder string, found detect.Found) (
 	file string, stack project.Stack, aside []project.Note, err error,
 ) {
 	files := found.Compose
-	stack, err = compose.Read(ctx, folder, files[0], compose.Databases{})
-	if err != nil {
+	if stack, err = p.readWhole(ctx, folder, files); err != nil {
 		return "", stack, nil, err
 	}
 	if missing := missingDockerfiles(folder, stack); len(missing) > 0 && len(found.Compare(files[0], stack).Fixes) == 0 {
@@ -132,6 +134,49 @@ func readFirst(ctx context.Context, folder string, found detect.Found) (
 		}}, nil
 	}
 	return files[0], stack, nil, nil
+}
+
+// usualProfiles are the names of profiles for development, the most likely first.
+var usualProfiles = []string{"default", "dev", "development", "local", "app", "all", "full"}
+
+// readWhole reads the first Compose file. It adds the one other file that has the services which it needs, and a
+// profile if nothing would run without one.
+func (p *Plan) readWhole(ctx context.Context, folder string, files []string) (project.Stack, error) {
+	read := func(more project.ComposeOptions) (project.Stack, error) {
+		stack, err := compose.ReadWith(ctx, folder, files[0], more, compose.Databases{})
+		if err == nil {
+			p.Draft.More = more
+		}
+		return stack, err
+	}
+	stack, err := read(p.Draft.More)
+	if err != nil && strings.Contains(err.Error(), "undefined service") {
+		for _, other := range files[1:] {
+			if filepath.Dir(other) != filepath.Dir(files[0]) {
+				continue
+			}
+			if whole, err := read(project.ComposeOptions{Files: []string{filepath.Join(folder, other)}}); err == nil {
+				whole.Notes = append(whole.Notes, project.Note{File: other, Text: "It is used, too: " + files[0] +
+					" needs services that it has. If another file is meant, change compose in " + project.File})
+				return whole, nil
+			}
+		}
+	}
+	if err != nil || len(stack.Apps) > 0 || stack.Postgres != nil || stack.Redis != nil || len(stack.Profiles) == 0 {
+		return stack, err
+	}
+	candidates := usualProfiles
+	if len(stack.Profiles) == 1 {
+		candidates = stack.Profiles
+	}
+	for _, name := range candidates {
+		if slices.Contains(stack.Profiles, name) {
+			return read(project.ComposeOptions{Files: p.Draft.More.Files, Profiles: []string{name}})
+		}
+	}
+	return stack, problem.New(problem.NoApplication, "each service of %s has a profile: %s", files[0],
+		strings.Join(stack.Profiles, ", ")).
+		Do("Write %s with compose: %s and composeProfiles: [NAME]", project.File, files[0])
 }
 
 // missingDockerfiles returns the Dockerfiles that a Compose file names, if none of them exists.
