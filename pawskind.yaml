@@ -1,4 +1,4 @@
-# The stack of this repository, with two sample apps. All keys are in docs/contracts/config.md.
+# The stack of this repository, with two sample apps. All keys are in docs/reference/pawskind-yaml.md.
 name: pawskind
 ports:
   postgres: 5432

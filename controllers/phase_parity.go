@@ -3,6 +3,7 @@ package controllers
 import (
 	"context"
 	"fmt"
+	"maps"
 	"sync"
 
 	"go.yaml.in/yaml/v3"
@@ -40,6 +41,14 @@ type parityMemory struct {
 type parityMemoryEntry struct {
 	version string
 	target  parityTarget
+}
+
+func (m *parityMemory) forget(namespace string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	maps.DeleteFunc(m.targets, func(key types.NamespacedName, _ parityMemoryEntry) bool {
+		return key.Namespace == namespace
+	})
 }
 
 // driftVerdict is the result of a comparison, or why there is none.

@@ -170,6 +170,8 @@ func (r *Reconciler) forget(key types.NamespacedName) {
 	r.certificates.forget(key)
 	r.roles.forget(key.Namespace)
 	r.addresses.Forget(key.Namespace)
+	r.bootstraps.waited(key, false, r.now())
+	r.parity.forget(key.Namespace)
 }
 
 // runPhases runs all phases and collects their results in the scope. A blocked error ends it early.

@@ -38,9 +38,11 @@ make --no-print-directory --jobs=2 images node-image
 step "static checks and unit tests"
 bin/pawskind ci --job unit
 
-# These need no cluster. While the end-to-end tests wait, they are checked and compiled.
-export OTHER_TESTS="./test/api/... ./test/migrations/... ./test/dashboard/... ./test/docs/... ./test/parity/...
-  ./test/leak/... ./test/rights/... ./test/supply/... ./test/ci/..."
+# All packages below test but those with a step or a make target of their own. They need no cluster. While the
+# end-to-end tests wait, they are checked and compiled.
+OTHER_TESTS=$(go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./test/... |
+  grep -Ev '/test/(e2e|defects|security|cgroup2|cluster|modern|release|upgrade)$')
+export OTHER_TESTS
 beside() {
   go tool -modfile=hack/tools/go.mod staticcheck ./...
   # shellcheck disable=SC2086 # a list

@@ -1,4 +1,4 @@
-# Everything, on a real cluster: too long for every push.
+# The tests on a real cluster: too long for every push. The slow ones run at night.
 name: cluster
 on:
   schedule:
@@ -18,3 +18,19 @@ jobs:
         with:
           go-version-file: go.mod
       - run: .ci/run
+  slow:
+    if: github.event_name != 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [test-faults, test-leaks, test-defects, test-upgrade, test-cluster, test-images, test-release]
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          fetch-depth: 0 # test-upgrade builds the releases
+      - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
+        with:
+          go-version-file: go.mod
+      - run: make host ${{ matrix.target }}

@@ -42,12 +42,13 @@ func (r *root) restore() *cobra.Command {
 	return &cobra.Command{
 		Use: "restore [NAME|FOLDER|FILE]", Args: arguments(cobra.MaximumNArgs(1)),
 		Short: "Put back a backup or a snapshot, or bring the data of another database",
-		Long: `Replaces the data of the running databases by that of a backup, by default the newest one.
-The backup can be of another project or of an older version. The present data is kept as a
-snapshot, to which you can go back with the same command.
+		Long: `Replaces the data of the running databases by that of a backup or a snapshot, by default
+the newest of both kinds. If both have the NAME, it takes the snapshot. A backup can be of
+another project or of an older version. The present data is kept as a snapshot, to which you
+can go back with the same command.
 
-A FILE is a dump of a database that pawskind does not run: by pg_dump, in SQL or in the custom
-format, or an RDB file of Redis. It replaces the data of that database only.`,
+A FILE is a dump of a database that pawskind does not run: by pg_dump, in any of its
+formats, or an RDB file of Redis. It replaces the data of that database only.`,
 		Example: `  pawskind restore
   pawskind restore .local/backups/latest
   docker compose exec -T db pg_dump -U shop shop > shop.sql && pawskind restore shop.sql`,

@@ -12,7 +12,8 @@ func (r *root) certs() *cobra.Command {
 		Short: "List the certificates with expiry and issuer",
 		Long: `Lists the certificates of the environment: when each expires, when the operator
 renews it, and which CA signed it. Exit status 5 if one is invalid.`,
-		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Certs(c.Context()) }),
+		Example: "  pawskind certs",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Certs(c.Context()) }),
 	}
 	renew := &cobra.Command{
 		Use: "renew [NAME...]", Args: arguments(cobra.ArbitraryArgs),
@@ -32,8 +33,9 @@ renews it, and which CA signed it. Exit status 5 if one is invalid.`,
 	var wait bool
 	rotate := &cobra.Command{
 		Use: "rotate-ca", Args: arguments(cobra.NoArgs),
-		Short: "Rotate the CA without interrupting clients",
-		RunE:  r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.RotateCA(c.Context(), wait) }),
+		Short:   "Rotate the CA without interrupting clients",
+		Example: "  pawskind certs rotate-ca",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.RotateCA(c.Context(), wait) }),
 	}
 	rotate.Flags().BoolVar(&wait, "wait", true, "wait until the old CA is no longer trusted")
 	ca := &cobra.Command{

@@ -10,7 +10,6 @@ import (
 	"github.com/paws360/pawskind/internal/cli"
 	"github.com/paws360/pawskind/internal/fault"
 	"github.com/paws360/pawskind/internal/fault/declare"
-	"github.com/paws360/pawskind/internal/patroni"
 )
 
 func (r *root) chaos() *cobra.Command {
@@ -24,19 +23,23 @@ carry them out. A fault lasts until you restore it, or for --duration.`,
 	c.AddCommand(
 		&cobra.Command{
 			Use: "list", Args: arguments(cobra.NoArgs), Short: "List the available faults and targets",
-			RunE: r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.ChaosList() }),
+			Example: "  pawskind chaos list",
+			RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.ChaosList() }),
 		},
 		&cobra.Command{
 			Use: "status", Args: arguments(cobra.NoArgs), Short: "Show the declared faults and their state",
-			RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.ChaosStatus(c.Context()) }),
+			Example: "  pawskind chaos status",
+			RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.ChaosStatus(c.Context()) }),
 		},
 		&cobra.Command{
 			Use: "restore [NAME...]", Short: "Undo the named faults, or all",
-			RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error { return app.Restore(c.Context(), args) }),
+			Example: "  pawskind chaos restore",
+			RunE:    r.with(func(c *cobra.Command, app *cli.App, args []string) error { return app.Restore(c.Context(), args) }),
 		},
 		&cobra.Command{
 			Use: "restart-node [NODE]", Args: arguments(cobra.MaximumNArgs(1)),
-			Short: "Kill and restart a node as in a power cut; all nodes without a name",
+			Short:   "Kill and restart a node as in a power cut; all nodes without a name",
+			Example: "  pawskind chaos restart-node",
 			RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 				return app.RestartNode(c.Context(), strings.Join(args, ""))
 			}),
@@ -87,42 +90,4 @@ func (r *root) fault(kind v1alpha1.FaultKind) *cobra.Command {
 	}
 	f.DurationVar(&o.Duration, "duration", 0, "end the fault after this time")
 	return c
-}
-
-func (r *root) switchover() *cobra.Command {
-	var to string
-	c := &cobra.Command{
-		Use: "switchover", Args: arguments(cobra.NoArgs),
-		Short: "Make another PostgreSQL member the leader without losing data",
-		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
-			return app.Operate(c.Context(), patroni.Switchover, to, "")
-		}),
-	}
-	c.Flags().StringVar(&to, "to", "", "new leader (default: Patroni chooses)")
-	return c
-}
-
-func (r *root) failover() *cobra.Command {
-	var to, force string
-	c := &cobra.Command{
-		Use: "failover", Args: arguments(cobra.NoArgs),
-		Short: "Make a PostgreSQL member the leader when there is none",
-		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
-			return app.Operate(c.Context(), patroni.Failover, to, force)
-		}),
-	}
-	c.Flags().StringVar(&to, "to", "", "new leader")
-	c.Flags().StringVar(&force, "force", "", "type "+patroni.ForcePhrase+" to accept that writes may be lost")
-	return c
-}
-
-func (r *root) reinit() *cobra.Command {
-	return &cobra.Command{
-		Use: "reinit MEMBER", Args: arguments(cobra.ExactArgs(1)),
-		Short:   "Delete the data of a PostgreSQL replica and copy it from the leader",
-		Example: "  pawskind reinit patroni-2",
-		RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
-			return app.Operate(c.Context(), patroni.Reinit, args[0], "")
-		}),
-	}
 }

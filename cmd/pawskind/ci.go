@@ -107,11 +107,13 @@ func (r *root) ciArtifacts() *cobra.Command {
 	}
 	list := &cobra.Command{
 		Use: "list", Args: arguments(cobra.NoArgs), Short: "List runs and their artifacts",
-		RunE: r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.CIArtifactsList() }),
+		Example: "  pawskind ci artifacts list",
+		RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.CIArtifactsList() }),
 	}
 	var run, folder string
 	get := &cobra.Command{
 		Use: "get [ARTIFACT...]", Args: arguments(cobra.ArbitraryArgs), Short: "Copy artifacts of a run into a folder",
+		Example: "  pawskind ci artifacts get reports --to out",
 		RunE: r.with(func(_ *cobra.Command, app *cli.App, args []string) error {
 			return app.CIArtifactsGet(run, args, folder)
 		}),
@@ -122,6 +124,7 @@ func (r *root) ciArtifacts() *cobra.Command {
 	clean := &cobra.Command{
 		Use: "clean [RUN...]", Args: arguments(cobra.ArbitraryArgs), Short: "Delete the named runs, or all that have ended",
 		ValidArgsFunction: r.completeRuns,
+		Example:           "  pawskind ci artifacts clean",
 		RunE: r.with(
 			func(_ *cobra.Command, app *cli.App, args []string) error { return app.CIArtifactsClean(args) },
 		),
@@ -164,7 +167,8 @@ func (r *root) ciInstallHook() *cobra.Command {
 	var remove bool
 	c := &cobra.Command{
 		Use: "install-hook", Args: arguments(cobra.NoArgs),
-		Short: "Install a git hook that runs the workflows before each push",
+		Short:   "Install a git hook that runs the workflows before each push",
+		Example: "  pawskind ci install-hook",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.CIInstallHook(c.Context(), remove)
 		}),

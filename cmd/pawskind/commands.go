@@ -22,6 +22,9 @@ updates a running one. You can run it at any time.
 
 It checks the machine first and reports all problems together. If the start fails,
 it removes the cluster that it created. Data is always kept.`,
+		Example: `  pawskind up
+  pawskind up --dry-run
+  pawskind up --databases-only`,
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			if c.Flags().Changed("timeout") {
 				app.Config.Timeout = timeout
@@ -51,8 +54,9 @@ it removes the cluster that it created. Data is always kept.`,
 func (r *root) stop() *cobra.Command {
 	return &cobra.Command{
 		Use: "stop", Args: arguments(cobra.NoArgs),
-		Short: "Stop the stack; cluster and data are kept",
-		RunE:  r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Stop(c.Context()) }),
+		Short:   "Stop the stack; cluster and data are kept",
+		Example: "  pawskind stop",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Stop(c.Context()) }),
 	}
 }
 
@@ -61,7 +65,8 @@ func (r *root) down() *cobra.Command {
 	var confirm string
 	c := &cobra.Command{
 		Use: "down", Args: arguments(cobra.NoArgs),
-		Short: "Delete the cluster; data is kept",
+		Short:   "Delete the cluster; data is kept",
+		Example: "  pawskind down",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			if clean && !volumes {
 				return app.DownClean(c.Context())
@@ -79,7 +84,8 @@ func (r *root) reset() *cobra.Command {
 	var confirm string
 	c := &cobra.Command{
 		Use: "reset", Args: arguments(cobra.NoArgs),
-		Short: "Delete the cluster, all data and the generated secrets",
+		Short:   "Delete the cluster, all data and the generated secrets",
+		Example: "  pawskind reset",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.Reset(c.Context(), confirm)
 		}),
@@ -91,16 +97,18 @@ func (r *root) reset() *cobra.Command {
 func (r *root) uninstall() *cobra.Command {
 	return &cobra.Command{
 		Use: "uninstall", Args: arguments(cobra.NoArgs),
-		Short: "Delete all clusters, images and caches of pawskind; data is kept",
-		RunE:  r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Uninstall(c.Context()) }),
+		Short:   "Delete all clusters, images and caches of pawskind; data is kept",
+		Example: "  pawskind uninstall",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Uninstall(c.Context()) }),
 	}
 }
 
 func (r *root) status() *cobra.Command {
 	return &cobra.Command{
 		Use: "status", Args: arguments(cobra.NoArgs),
-		Short: "Show cluster, conditions, members and addresses",
-		RunE:  r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Status(c.Context()) }),
+		Short:   "Show cluster, conditions, members and addresses",
+		Example: "  pawskind status -o json",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Status(c.Context()) }),
 	}
 }
 
@@ -109,7 +117,8 @@ func (r *root) health() *cobra.Command {
 	var timeout time.Duration
 	c := &cobra.Command{
 		Use: "health", Args: arguments(cobra.NoArgs),
-		Short: "Check every member; exit status 5 if one is unhealthy",
+		Short:   "Check every member; exit status 5 if one is unhealthy",
+		Example: "  pawskind health --wait --timeout 2m",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			if c.Flags().Changed("timeout") {
 				app.Config.Timeout = timeout
@@ -150,6 +159,7 @@ func (r *root) images() *cobra.Command {
 	var force bool
 	build := &cobra.Command{
 		Use: "build [IMAGE...]", Short: "Build missing images",
+		Example: "  pawskind images build etcd",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 			return app.ImagesBuild(c.Context(), args, force)
 		}),
@@ -158,12 +168,14 @@ func (r *root) images() *cobra.Command {
 	c.AddCommand(
 		&cobra.Command{
 			Use: "list", Short: "Show which images exist", Args: arguments(cobra.NoArgs),
-			RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.ImagesList(c.Context()) }),
+			Example: "  pawskind images list",
+			RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.ImagesList(c.Context()) }),
 		},
 		build,
 		&cobra.Command{
 			Use: "load", Short: "Load the environment's images into the running cluster", Args: arguments(cobra.NoArgs),
-			RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.ImagesLoad(c.Context()) }),
+			Example: "  pawskind images load",
+			RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.ImagesLoad(c.Context()) }),
 		},
 		&cobra.Command{
 			Use: "push REGISTRY [IMAGE...]", Short: "Push images to a registry, for a cluster elsewhere",
@@ -209,7 +221,8 @@ func (r *root) configView() *cobra.Command {
 	c := &cobra.Command{Use: "config", Short: "Show the current configuration", Args: arguments(cobra.NoArgs)}
 	c.AddCommand(&cobra.Command{
 		Use: "view", Short: "Show each setting, its value and its source", Args: arguments(cobra.NoArgs),
-		RunE: r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.ConfigView() }),
+		Example: "  pawskind config view",
+		RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.ConfigView() }),
 	})
 	return c
 }
@@ -217,7 +230,8 @@ func (r *root) configView() *cobra.Command {
 func (r *root) version() *cobra.Command {
 	return &cobra.Command{
 		Use: "version", Args: arguments(cobra.NoArgs),
-		Short: "Show the versions of client, cluster and operator",
+		Short:   "Show the versions of client, cluster and operator",
+		Example: "  pawskind version",
 		RunE: func(c *cobra.Command, _ []string) error {
 			app, err := r.app()
 			if err != nil {

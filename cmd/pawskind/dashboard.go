@@ -24,6 +24,8 @@ func (r *root) dashboard() *cobra.Command {
 		Long: `Serves a page on this machine until Ctrl-C. It shows who leads, who lags and what
 fails, and goes back to any moment of the last days. Nothing is read while no page is
 open. Other users and web sites cannot open it without the printed link.`,
+		Example: `  pawskind dashboard
+  pawskind dashboard --browser=false --port 9000`,
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.Dashboard(c.Context(), dashboard.Options{
 				Root: app.Config.Root, Open: r.workspace, Command: r.pawskind(c),

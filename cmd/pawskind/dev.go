@@ -43,6 +43,7 @@ func (r *root) rebuild() *cobra.Command {
 		Use: "rebuild APP", Args: arguments(cobra.ExactArgs(1)),
 		Short:             "Build the image of one app and roll it out; nothing else restarts",
 		ValidArgsFunction: r.completeServices,
+		Example:           "  pawskind rebuild backend",
 		RunE: r.with(
 			func(c *cobra.Command, app *cli.App, args []string) error { return app.Rebuild(c.Context(), args[0]) },
 		),

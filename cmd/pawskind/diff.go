@@ -58,17 +58,18 @@ results of drills.`,
 	var remove bool
 	hook := &cobra.Command{
 		Use: "install-hook", Args: arguments(cobra.NoArgs),
-		Short: "Install a git hook that updates the operator's comparison after each pull",
+		Short:   "Install a git hook that updates the operator's comparison after each pull",
+		Example: "  pawskind diff install-hook",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.DiffInstallHook(c.Context(), remove)
 		}),
 	}
 	hook.Flags().BoolVar(&remove, "remove", false, "remove the hook")
-	c.AddCommand(explain, hook)
+	c.AddCommand(explain, r.lock(), hook)
 	return c
 }
 
-func (r *root) parity() *cobra.Command {
+func (r *root) lock() *cobra.Command {
 	var o cli.LockOptions
 	lock := &cobra.Command{
 		Use: "lock [PATH|CONTEXT]", Args: arguments(cobra.MaximumNArgs(1)),
@@ -76,8 +77,8 @@ func (r *root) parity() *cobra.Command {
 		Long: `Writes the facts of an environment to a file that a project checks in. Run it in
 staging's pipeline; then everybody can compare without access to staging. The file has
 the names of secrets and never their values.`,
-		Example: `  pawskind parity lock staging-cluster/shop --name staging
-  pawskind parity lock deploy/production --name production`,
+		Example: `  pawskind diff lock staging-cluster/shop --name staging
+  pawskind diff lock deploy/production --name production`,
 		RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 			if len(args) > 0 {
 				o.Source = args[0]
@@ -87,7 +88,5 @@ the names of secrets and never their values.`,
 	}
 	lock.Flags().StringVar(&o.Name, "name", "staging", "what the environment is called")
 	lock.Flags().StringVar(&o.File, "write", parity.LockFile, "file to write; - prints it")
-	c := &cobra.Command{Use: "parity", Short: "Describe environments for pawskind diff", Args: arguments(cobra.NoArgs)}
-	c.AddCommand(lock)
-	return c
+	return lock
 }

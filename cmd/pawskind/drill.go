@@ -44,7 +44,8 @@ These scenarios test the databases. To test your own apps: pawskind drill app`,
 	c.Flags().StringVar(&o.Folder, "reports", "", "folder for the reports (default: .local/drills)")
 	c.AddCommand(&cobra.Command{
 		Use: "list", Args: arguments(cobra.NoArgs), Short: "List the scenarios",
-		RunE: r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.DrillList() }),
+		Example: "  pawskind drill list",
+		RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.DrillList() }),
 	}, r.drillApp())
 	return c
 }

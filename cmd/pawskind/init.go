@@ -15,8 +15,8 @@ func (r *root) initialize() *cobra.Command {
 	c := &cobra.Command{
 		Use: "init", Args: arguments(cobra.NoArgs),
 		Short: "Find the application in this folder and write pawskind.yaml",
-		Long: `Finds the application in this folder: its Compose file, Dockerfiles, and Spring Boot,
-Next.js and Node sources. It writes pawskind.yaml and changes no other file.
+		Long: `Finds the application in this folder: its Compose file, its Dockerfiles, or the sources of
+its servers. It writes pawskind.yaml, and adds .local to .dockerignore if a build needs that.
 
 It shows the file and asks before it writes. With --yes, or without a terminal, it
 does not ask. An existing pawskind.yaml that differs is kept; see --force.`,

@@ -63,7 +63,8 @@ func (r *root) top() *cobra.Command {
 	var all, watch bool
 	c := &cobra.Command{
 		Use: "top", Args: arguments(cobra.NoArgs),
-		Short: "Show what each member and the machine use, compared with their limits",
+		Short:   "Show what each member and the machine use, compared with their limits",
+		Example: "  pawskind top --watch",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.Top(c.Context(), all, watch)
 		}),
@@ -77,7 +78,8 @@ func (r *root) support() *cobra.Command {
 	var file string
 	c := &cobra.Command{
 		Use: "support", Args: arguments(cobra.NoArgs),
-		Short: "Write an archive for a bug report: versions, conditions, events and logs, without secrets",
+		Short:   "Write an archive for a bug report: versions, conditions, events and logs, without secrets",
+		Example: "  pawskind support",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.Support(c.Context(), file)
 		}),

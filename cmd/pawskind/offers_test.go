@@ -38,7 +38,7 @@ func offers(t *testing.T, repository string) []string {
 		o.add("target %s", match[1])
 	}
 	row := regexp.MustCompile("(?m)^\\| `([^`]+)` \\| `?([^`|]+?)`? \\| ([^|]*?) \\|")
-	for _, match := range row.FindAllStringSubmatch(read("docs/contracts/config.md"), -1) {
+	for _, match := range row.FindAllStringSubmatch(read("docs/reference/pawskind-yaml.md"), -1) {
 		o.add("key %s, variable %s, default %s", match[1], match[2], match[3])
 	}
 	for _, match := range row.FindAllStringSubmatch(read("docs/contracts/error-codes.md"), -1) {

@@ -9,8 +9,9 @@ import (
 func (r *root) pause() *cobra.Command {
 	return &cobra.Command{
 		Use: "pause", Args: arguments(cobra.NoArgs),
-		Short: "Freeze the stack; it keeps its memory, but uses no processor",
-		RunE:  r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Pause(c.Context()) }),
+		Short:   "Freeze the stack; it keeps its memory, but uses no CPU",
+		Example: "  pawskind pause",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Pause(c.Context()) }),
 	}
 }
 
@@ -21,14 +22,16 @@ func (r *root) resume() *cobra.Command {
 		Long: `Continues a stack that was paused, or whose machine slept. It waits until the databases accept
 writes, and until a standby would take over if a leader failed. Only members that do not recover
 by themselves are restarted.`,
-		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Resume(c.Context()) }),
+		Example: "  pawskind resume",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.Resume(c.Context()) }),
 	}
 }
 
 func (r *root) timeSync() *cobra.Command {
 	return &cobra.Command{
 		Use: "time-sync", Args: arguments(cobra.NoArgs),
-		Short: "Compare the clocks after the machine slept, and correct this system's one",
-		RunE:  r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.TimeSync(c.Context()) }),
+		Short:   "Compare the clocks after the machine slept, and correct this system's one",
+		Example: "  pawskind time-sync",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.TimeSync(c.Context()) }),
 	}
 }

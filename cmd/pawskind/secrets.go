@@ -17,13 +17,15 @@ ignores. 'pawskind up' generates them.`,
 	c.AddCommand(
 		&cobra.Command{
 			Use: "gen", Aliases: []string{"generate"}, Args: arguments(cobra.NoArgs),
-			Short: "Generate missing secrets; existing ones stay",
-			RunE:  r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.SecretsGen() }),
+			Short:   "Generate missing secrets; existing ones stay",
+			Example: "  pawskind secrets gen",
+			RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.SecretsGen() }),
 		},
 		&cobra.Command{
 			Use: "validate", Args: arguments(cobra.NoArgs),
-			Short: "Report missing and weak secrets",
-			RunE:  r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.SecretsValidate() }),
+			Short:   "Report missing and weak secrets",
+			Example: "  pawskind secrets validate",
+			RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.SecretsValidate() }),
 		},
 		&cobra.Command{
 			Use: "rotate [NAME...]", Args: arguments(cobra.ArbitraryArgs),

@@ -25,6 +25,7 @@ while it is saved. Snapshots stay when the cluster or its data is deleted.`,
 		Short: "Install a git hook that gives each branch its own data",
 		Long: `Installs a git hook. When you change the branch, the databases go back to the data that this branch had
 last. A new branch begins with a copy of the present data.`,
+		Example: "  pawskind snapshot install-hook",
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.SnapshotInstallHook(c.Context(), remove)
 		}),
@@ -34,6 +35,7 @@ last. A new branch begins with a copy of the present data.`,
 	c.AddCommand(
 		&cobra.Command{
 			Use: "save [NAME]", Args: arguments(cobra.MaximumNArgs(1)), Short: "Save the present data",
+			Example: "  pawskind snapshot save before-import",
 			RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 				return app.SnapshotSave(c.Context(), first(args))
 			}),
@@ -45,13 +47,15 @@ last. A new branch begins with a copy of the present data.`,
 snapshot: 'pawskind snapshot undo' goes back to it.
 
 If the snapshot has other secrets or other members than the running cluster, a new cluster is created.`,
+			Example: "  pawskind snapshot restore before-import",
 			RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 				return app.SnapshotRestore(c.Context(), first(args))
 			}),
 		},
 		&cobra.Command{
 			Use: "undo", Args: arguments(cobra.NoArgs), Short: "Put back the data that the last restore has replaced",
-			RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.SnapshotUndo(c.Context()) }),
+			Example: "  pawskind snapshot undo",
+			RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.SnapshotUndo(c.Context()) }),
 		},
 		hook,
 		&cobra.Command{
@@ -60,11 +64,13 @@ If the snapshot has other secrets or other members than the running cluster, a n
 		},
 		&cobra.Command{
 			Use: "list", Aliases: []string{"ls"}, Args: arguments(cobra.NoArgs), Short: "List the snapshots",
-			RunE: r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.SnapshotList() }),
+			Example: "  pawskind snapshot list",
+			RunE:    r.with(func(_ *cobra.Command, app *cli.App, _ []string) error { return app.SnapshotList() }),
 		},
 		&cobra.Command{
 			Use: "delete NAME...", Args: arguments(cobra.MinimumNArgs(1)), ValidArgsFunction: names,
-			Short: "Delete snapshots",
+			Short:   "Delete snapshots",
+			Example: "  pawskind snapshot delete before-import",
 			RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 				return app.SnapshotDelete(c.Context(), args)
 			}),

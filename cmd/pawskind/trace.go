@@ -27,7 +27,8 @@ restarts them. They need not be changed for that.`,
 	var o traces.Options
 	list := &cobra.Command{
 		Use: "list", Args: arguments(cobra.NoArgs), Short: "List the newest requests",
-		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.TraceList(c.Context(), o) }),
+		Example: "  pawskind trace list --slower 500ms",
+		RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.TraceList(c.Context(), o) }),
 	}
 	list.Flags().DurationVar(&o.Since, "since", time.Hour, "only requests newer than this")
 	list.Flags().IntVar(&o.Tail, "tail", 50, "number of the newest requests")
@@ -36,13 +37,15 @@ restarts them. They need not be changed for that.`,
 		&cobra.Command{
 			Use: "on [APP...]", Short: "Restart apps so that they record their requests: the named ones, or all of the project",
 			ValidArgsFunction: r.completeServices,
+			Example:           "  pawskind trace on backend",
 			RunE: r.with(func(c *cobra.Command, app *cli.App, args []string) error {
 				return app.TraceOn(c.Context(), args)
 			}),
 		},
 		&cobra.Command{
 			Use: "off", Args: arguments(cobra.NoArgs), Short: "Restart apps so that they record nothing",
-			RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.TraceOff(c.Context()) }),
+			Example: "  pawskind trace off",
+			RunE:    r.with(func(c *cobra.Command, app *cli.App, _ []string) error { return app.TraceOff(c.Context()) }),
 		},
 		list,
 	)

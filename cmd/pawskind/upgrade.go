@@ -8,7 +8,7 @@ import (
 
 func (r *root) upgrade() *cobra.Command {
 	c := &cobra.Command{
-		Use: "upgrade", Args: arguments(cobra.NoArgs), Short: "Update the databases' programs",
+		Use: "upgrade", Args: arguments(cobra.NoArgs), Short: "Upgrade a database to a newer version",
 	}
 	var rehearse bool
 	postgres := &cobra.Command{

@@ -50,7 +50,7 @@ type Project struct {
 	Place func(key, text string) string
 	// Migration is the command of the app's framework that creates its tables.
 	Migration string
-	// SQL is set if the app has migrations for pawskind migrate.
+	// SQL is set if the app has migrations for pawskind db migrate.
 	SQL bool
 	// Exec is the command that runs another one in the app's container; empty if the container does not run.
 	Exec string

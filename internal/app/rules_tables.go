@@ -104,7 +104,7 @@ func frameworkCommand(log []logs.Record) string {
 // createTables returns the command that applies the app's migrations.
 func (s subject) createTables() string {
 	if s.SQL {
-		return "pawskind migrate --app " + s.app.Name
+		return "pawskind db migrate --app " + s.app.Name
 	}
 	switch {
 	case s.Migration == "":

@@ -166,7 +166,7 @@ func TestTableRules(t *testing.T) {
 	}})
 	running.SQL = true
 	checkRules(t, running, map[string]ruleCase{
-		"SQL files": {`relation "users" does not exist`, users + "pawskind migrate --app shop"},
+		"SQL files": {`relation "users" does not exist`, users + "pawskind db migrate --app shop"},
 	})
 	checkRules(t, Symptoms{}, map[string]ruleCase{
 		"no database": {

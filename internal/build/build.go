@@ -1,6 +1,6 @@
 // Package build makes images of the developer's applications: from their own Dockerfile, with a recipe for their kind,
-// or from a finished image. All of them have a numeric user that is not root, as the restricted Pod Security level
-// wants.
+// or from a finished image. A Compose service keeps the user of its image. All others get a numeric user that is not
+// root, as the restricted Pod Security level requires.
 package build
 
 import (

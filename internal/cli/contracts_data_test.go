@@ -34,17 +34,17 @@ func TestContractsOfDriftAndData(t *testing.T) {
 		},
 	}, Passed: true}))
 	t.Run("diff-explain", contract("diff-explain", "pawskind diff explain -o json", finding))
-	t.Run("parity-lock", contract("parity-lock", "pawskind parity lock -o json", LockResult{
+	t.Run("parity-lock", contract("parity-lock", "pawskind diff lock -o json", LockResult{
 		File: parity.LockFile, Name: "staging", Facts: 120,
 	}))
-	t.Run("migrate", contract("migrate", "pawskind migrate -o json", migrations.Result{
+	t.Run("migrate", contract("migrate", "pawskind db migrate -o json", migrations.Result{
 		Database: "shop", Applied: []migrations.Applied{{Script: "V3__add_rooms.sql", Seconds: 0.02}},
 		Trials: []migrate.Trial{
 			{Script: "V4__x.sql", Locks: []migrate.Lock{{Table: "courses", Mode: "AccessExclusive", Blocks: "writes"}}},
 		},
 		Replicas: []migrate.Replica{{Name: "patroni-2", Seconds: 0.01}},
 	}))
-	t.Run("migrate-status", contract("migrate-status", "pawskind migrate status -o json", MigrationStatus{
+	t.Run("migrate-status", contract("migrate-status", "pawskind db migrate status -o json", MigrationStatus{
 		"shop", []migrate.Entry{
 			{Version: "3", Description: "add rooms", Script: "V3__add_rooms.sql", State: migrate.Pending},
 		},

@@ -228,7 +228,7 @@ func TestContracts(t *testing.T) {
 		ChaosResult{"paws360/paws360", true, []v1alpha1.FaultStatus{fault}}))
 	t.Run("chaos-list", contract("chaos-list", "pawskind chaos list -o json",
 		ChaosListResult{[]ChaosKind{{v1alpha1.FaultKill, "once"}}, []string{"etcd/1"}}))
-	t.Run("operation", contract("operation", "pawskind switchover|failover|reinit -o json",
+	t.Run("operation", contract("operation", "pawskind postgres switchover|failover|reinit -o json",
 		OperationResult{"switchover", "", "patroni-1", "patroni-2", 2.5}))
 	t.Run("secrets", contract("secrets", "pawskind secrets gen|validate|rotate -o json", SecretsResult{
 		File: ".local/secrets.env", Generated: []string{"JWT_SECRET"}, Valid: []string{"JWT_SECRET"},
@@ -291,35 +291,4 @@ func TestErrorCodesDocument(t *testing.T) {
 		)
 	}
 	golden(t, "error-codes.md", b.String())
-}
-
-func TestConfigDocument(t *testing.T) {
-	var b strings.Builder
-	b.WriteString(
-		"# Settings\n\n" +
-			"pawskind reads the nearest `pawskind.yaml` in the working folder or above. Its folder is the project.\n" +
-			"Flags override variables, and variables override the file. Every key also works as `--set KEY=VALUE`.\n" +
-			"`pawskind config view` shows each value and its source.\n\n" +
-			"| Key | Variable | Default | Meaning |\n|---|---|---|---|\n",
-	)
-	c, err := project.Load("/", nil, nil)
-	require.NoError(t, err)
-	defaults := map[string]string{}
-	for _, v := range c.Values() {
-		defaults[v.Key] = v.Value
-	}
-	defaults["dataDir"], defaults["source"] = ".local/data", "those of the program"
-	for _, s := range project.Settings() {
-		fmt.Fprintf(&b, "| `%s` | `%s` | %s | %s |\n", s.Key, s.Variable(), defaults[s.Key], s.Help)
-	}
-	b.WriteString(
-		"\nPaths are relative to the project. There are three more variables: `PAWSKIND_CONFIG` (another file),\n" +
-			"`PAWSKIND_OFFLINE=1` (pull no images) and `NO_COLOR` (no colours).\n\n" +
-			"`apps:` declares the project's apps: see [your own applications](../applications.md).\n" +
-			"`ci:` has labels and variables of GitHub: see [local CI](../ci.md#what-github-knows).\n" +
-			"`parity:` names staging and production: see [drift](../drift.md).\n" +
-			"`spec:` is merged into the spec of the `PawsEnvironment`, such as\n" +
-			"`spec: {postgres: {parameters: {work_mem: 16MB}}}`.\n",
-	)
-	golden(t, "config.md", b.String())
 }

@@ -45,7 +45,7 @@ func (ui *UI) printDiff(out io.Writer, r DiffResult, all bool) {
 	if len(r.Unread) > 0 {
 		say("%s of %s. What it sets is unknown:", ui.paint(yellow, "NOT READ"), r.Target)
 		printUnread(say, r.Unread)
-		say("  To compare with its cluster instead: pawskind diff CONTEXT/NAMESPACE, or pawskind parity lock")
+		say("  To compare with its cluster instead: pawskind diff CONTEXT/NAMESPACE, or pawskind diff lock")
 		say("")
 	}
 	if r.Compared() {

@@ -36,7 +36,7 @@ type details struct {
 	Unread string `yaml:"unread,omitempty"`
 }
 
-const lockHeader = "# The facts of an environment, for pawskind diff. 'pawskind parity lock' writes this file.\n"
+const lockHeader = "# The facts of an environment, for pawskind diff. 'pawskind diff lock' writes this file.\n"
 
 // Lock returns the facts as the contents of a lock file. Without a rule a fact is not compared, so it is left out.
 func (f *Facts) Lock(rules *Rules) ([]byte, error) {

@@ -51,7 +51,7 @@ func Judge(o Operation, member string, facts Facts) *Refusal {
 	case len(leaders) == 0:
 		return &Refusal{Why: "there is no leader to copy from, and its data may be the only copy"}
 	case leaders[0].Name == member:
-		return &Refusal{Why: fmt.Sprintf("%s is the leader: run pawskind switchover first", member)}
+		return &Refusal{Why: fmt.Sprintf("%s is the leader: run pawskind postgres switchover first", member)}
 	}
 	return nil
 }
@@ -59,7 +59,7 @@ func Judge(o Operation, member string, facts Facts) *Refusal {
 func judgeSwitchover(member string, target MemberFacts, leaders []MemberFacts) *Refusal {
 	switch {
 	case len(leaders) == 0:
-		return &Refusal{Why: "there is no leader: use pawskind failover"}
+		return &Refusal{Why: "there is no leader: use pawskind postgres failover"}
 	case member == "":
 		return nil
 	case leaders[0].Name == member:

@@ -38,7 +38,7 @@ func TestJudge(t *testing.T) {
 		"failover without a new leader":         {Failover, "", leaderless, "--to MEMBER", false},
 		"failover to one that does not answer":  {Failover, "patroni-1", leaderless, "does not answer", false},
 		"reinit of a replica":                   {Reinit, "patroni-3", healthy, "", false},
-		"reinit of the leader":                  {Reinit, "patroni-1", healthy, "run pawskind switchover first", false},
+		"reinit of the leader":                  {Reinit, "patroni-1", healthy, "postgres switchover first", false},
 		"reinit without a leader":               {Reinit, "patroni-2", leaderless, "no leader to copy from", false},
 		"switchover with two leaders":           {Switchover, "", split, "several members claim", false},
 		"failover with two leaders":             {Failover, "patroni-2", split, "several members claim", false},

@@ -57,12 +57,11 @@ func Check(file string) error {
 		if lacking(values[key]) {
 			problems = append(
 				problems,
-				problem.New(problem.SecretMissing, "Missing secret: %s. Run: make local-gen-secrets", key).
-					Do("Run: make local-gen-secrets"),
+				problem.New(problem.SecretMissing, "Missing secret: %s. Run: make local-gen-secrets", key),
 			)
 		} else if why := weakness(values[key]); why != "" {
 			problems = append(problems, problem.New(problem.SecretWeak, "Weak secret: %s %s", key, why).
-				Do("Run: make local-rotate-secrets SECRET=%s", key))
+				Do("Run: pawskind secrets rotate %s", key))
 		}
 	}
 	if len(problems) > 0 {

@@ -40,7 +40,7 @@ func sections() []section {
 // Template returns a secrets.env with all keys and without values.
 func Template() string {
 	var out bytes.Buffer
-	out.WriteString("# Template of secrets.env. make local-gen-secrets creates that file with all\n" +
+	out.WriteString("# Template of secrets.env. pawskind secrets gen creates that file with all\n" +
 		"# values. You need not fill in anything.\n")
 	for _, s := range sections() {
 		fmt.Fprintf(&out, "\n# %s\n", s.title)
@@ -48,7 +48,7 @@ func Template() string {
 			fmt.Fprintf(&out, "%s=<generated>\n", key)
 		}
 	}
-	out.WriteString("\n# Your own secrets for make local-ci. They are not stored in the cluster.\n" +
+	out.WriteString("\n# Your own secrets for pawskind ci. They are not stored in the cluster.\n" +
 		"# GITHUB_TOKEN=<yours>\n# DOCKER_HUB_TOKEN=<yours>\n")
 	return out.String()
 }

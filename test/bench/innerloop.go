@@ -132,7 +132,7 @@ func (b *bench) dailyCommands() error {
 		name string
 		args []string
 	}{
-		{"pawskind migrate, on all members", []string{"migrate"}},
+		{"pawskind db migrate, on all members", []string{"migrate"}},
 		{"pawskind db run, with a new template", []string{"db", "run", "--", "true"}},
 		{"pawskind db run", []string{"db", "run", "--", "true"}},
 	} {

@@ -91,7 +91,7 @@ func TestOperationsOnPostgres(t *testing.T) {
 	leader := leaderNow(t)
 	r := pawskind(t, "reinit", leader, "--yes")
 	require.Equal(t, 2, r.code)
-	require.Contains(t, r.all(), "run pawskind switchover first")
+	require.Contains(t, r.all(), "run pawskind postgres switchover first")
 	r = pawskind(t, "switchover", "--to", "patroni-9", "--yes")
 	require.Equal(t, 2, r.code)
 	require.Contains(t, r.all(), "not a member")

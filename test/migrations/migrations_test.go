@@ -100,7 +100,7 @@ func change(t *testing.T, random *rand.Rand, folder string) {
 	}
 }
 
-// apply migrates as pawskind migrate does.
+// apply migrates as pawskind db migrate does.
 func apply(t *testing.T, server, database, folder, schema string) error {
 	t.Helper()
 	properties := map[string]string{"placeholders.color": "red"}

@@ -141,7 +141,7 @@ func (m *Migrations) Check(entries []migrate.Entry, outOfOrder bool) error {
 	for _, e := range entries {
 		if e.State == migrate.Failed {
 			return problem.New(problem.MigrationChanged, "%s failed when it was applied", e.Script).
-				Do("Undo its changes by hand, then run pawskind migrate repair %s", e.Script)
+				Do("Undo its changes by hand, then run pawskind db migrate repair %s", e.Script)
 		}
 		if !m.Settings.Refuses(e) || e.State == migrate.Old && outOfOrder {
 			continue
@@ -149,13 +149,14 @@ func (m *Migrations) Check(entries []migrate.Entry, outOfOrder bool) error {
 		switch e.State {
 		case migrate.Changed:
 			return problem.New(problem.MigrationChanged, "%s has changed since it was applied", e.Script).
-				Do("Apply the new text: pawskind migrate redo %[1]s. Or keep the tables: pawskind migrate repair %[1]s", e.Script)
+				Do("Apply the new text: pawskind db migrate redo %[1]s. "+
+					"Or keep the tables: pawskind db migrate repair %[1]s", e.Script)
 		case migrate.Old:
 			return problem.New(problem.MigrationChanged, "%s is older than the newest applied migration", e.Script).
 				Do("Give it a higher version, or apply it with --out-of-order")
 		case migrate.Missing, migrate.Future:
 			return problem.New(problem.MigrationChanged, "%s is applied, but its file does not exist", e.Script).
-				Do("Restore the file, or forget it: pawskind migrate repair %s", e.Script)
+				Do("Restore the file, or forget it: pawskind db migrate repair %s", e.Script)
 		}
 	}
 	return nil
@@ -167,13 +168,14 @@ func failed(err error) error {
 	switch {
 	case errors.Is(err, migrate.ErrNoHistory):
 		return problem.New(problem.MigrationFailed, "%s", err).
-			Do("Start with an empty database: pawskind db reset. Or say which version they are: pawskind migrate --baseline 1")
+			Do("Start with an empty database: pawskind db reset. " +
+				"Or say which version they are: pawskind db migrate --baseline 1")
 	case errors.As(err, &failure) && failure.Recorded:
 		return problem.New(problem.MigrationFailed, "a migration failed; %s", cmp.Or(failure.Left, "it has left nothing")).
-			Because(err).Do("Undo its changes, fix the file, and run pawskind migrate repair with its name")
+			Because(err).Do("Undo its changes, fix the file, and run pawskind db migrate repair with its name")
 	case failure != nil && failure.Left != "":
 		return problem.New(problem.MigrationFailed, "a migration failed; %s", failure.Left).Because(err).
-			Do("See pawskind migrate status. Undo its changes before you apply it again")
+			Do("See pawskind db migrate status. Undo its changes before you apply it again")
 	case failure != nil:
 		return problem.New(problem.MigrationFailed, "a migration failed, and its changes were taken back").Because(err)
 	case errors.Is(err, migrate.ErrMixed), errors.Is(err, migrate.ErrHangs):
@@ -192,7 +194,8 @@ func findEntry(entries []migrate.Entry, name string) (migrate.Entry, error) {
 		return filepath.Base(e.Script) == base || e.Version != "" && (e.Version == name || "V"+e.Version == name)
 	})
 	if i < 0 {
-		return migrate.Entry{}, problem.New(problem.Usage, "there is no migration %s", name).Do("See pawskind migrate status")
+		return migrate.Entry{}, problem.New(problem.Usage, "there is no migration %s", name).
+			Do("See pawskind db migrate status")
 	}
 	return entries[i], nil
 }

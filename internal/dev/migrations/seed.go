@@ -25,7 +25,7 @@ func Seed(ctx context.Context, w *workspace.Workspace, files []string, loaded fu
 	}
 	if len(files) == 0 {
 		return problem.New(problem.MigrationInvalid, "no app names test data").
-			Do("Set seed: for an app in pawskind.yaml, or name a file: pawskind seed FILE")
+			Do("Set seed: for an app in pawskind.yaml, or name a file: pawskind db seed FILE")
 	}
 	conn, err := db.Connect(ctx, db.Name)
 	if err != nil {

@@ -32,7 +32,7 @@ func (s *Session) applyMigrations(ctx context.Context, app App, m *migrations.Mi
 		return
 	}
 	for _, e := range changed {
-		s.say(app.Name, "%s was applied before this change. To apply the new text: pawskind migrate redo %[1]s", e.Script)
+		s.say(app.Name, "%s was applied before this change. To apply the new text: pawskind db migrate redo %[1]s", e.Script)
 	}
 	if len(applied) > 0 {
 		s.report(Event{

@@ -47,7 +47,7 @@ func New(ctx context.Context, w *workspace.Workspace, name, mode string) (*Compa
 	}
 	if mode == ModeStructural && isCluster(w.Config, name) {
 		return nil, problem.New(problem.Usage, "the mode %s compares files, and %s is a cluster", mode, name).
-			Do("Run pawskind parity lock %[1]s --name %[1]s, then pawskind diff parity.lock.yaml --mode structural", name)
+			Do("Run pawskind diff lock %[1]s --name %[1]s, then pawskind diff parity.lock.yaml --mode structural", name)
 	}
 	target, location, err := ReadTarget(ctx, w.Config, name, rules)
 	if err != nil {
@@ -115,7 +115,7 @@ func (c *Comparison) Explain(ctx context.Context, key string) (f parity.Finding,
 
 func behaviourNotes(target parity.Facts, missing []string) []string {
 	if len(target.Behaviour) == 0 {
-		return []string{"The target's description has no measured behaviour. Run drills there, then pawskind parity lock"}
+		return []string{"The target's description has no measured behaviour. Run drills there, then pawskind diff lock"}
 	}
 	scenarios := map[string]bool{}
 	for _, name := range missing {

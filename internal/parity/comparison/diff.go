@@ -85,7 +85,7 @@ func (r Result) Problem() error {
 	}
 	if !r.Differs() && len(r.Unread) > 0 || r.Count(parity.Critical)+r.Count(parity.Warning) == 0 {
 		return problem.New(problem.Drift, "too little is known about %s: %s", r.Target, r.Score).
-			Do("Complete its description, or write the facts of its cluster: pawskind parity lock CONTEXT/NAMESPACE --name %s",
+			Do("Complete its description, or write the facts of its cluster: pawskind diff lock CONTEXT/NAMESPACE --name %s",
 				r.Target)
 	}
 	return problem.New(problem.Drift, "the environment differs from %s: %s", r.Target, r.Score)
