@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks'
-import type { Condition, State, Trouble } from './types'
+import type { State, Trouble } from './types'
 import { explain } from './api'
 import { count } from './health'
 import { HealthMark } from './marks'
@@ -54,15 +54,5 @@ function Verdict({ state }: { state: State }) {
         {healthy} of {all} members healthy
       </span>
     </p>
-  )
-}
-
-/** concerns returns the conditions that need attention, without those that repeat others. */
-export function concerns(conditions: Condition[]): Condition[] {
-  const list = conditions.filter((condition) => !condition.normal && condition.type !== 'Ready')
-  const named = list.some((condition) => condition.type.endsWith('Ready'))
-  return list.filter(
-    ({ type, reason }, i) =>
-      !(named && type === 'Degraded') && list.findIndex((condition) => condition.reason === reason) === i,
   )
 }

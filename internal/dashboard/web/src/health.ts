@@ -1,5 +1,5 @@
 // What the states of members mean for the page.
-import type { Component, Member } from './types'
+import type { Component, Condition, Member } from './types'
 
 export type Health = 'Healthy' | 'Degraded' | 'Unhealthy' | 'Unknown'
 
@@ -38,4 +38,14 @@ export function count(components: Component[]): { healthy: number; all: number }
     all += Math.max(component.members.length, component.once ? 0 : component.expected)
   }
   return { healthy, all }
+}
+
+/** concerns returns the conditions that need attention, without those that repeat others. */
+export function concerns(conditions: Condition[]): Condition[] {
+  const list = conditions.filter((condition) => !condition.normal && condition.type !== 'Ready')
+  const named = list.some((condition) => condition.type.endsWith('Ready'))
+  return list.filter(
+    ({ type, reason }, i) =>
+      !(named && type === 'Degraded') && list.findIndex((condition) => condition.reason === reason) === i,
+  )
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { append, continues, most, prepend, shift, visible } from '../src/logs/list'
 import { duration, tickLabels, ticks } from '../src/time'
-import { amount } from '../src/units'
+import { amount, memory } from '../src/units'
 import type { LogLine } from '../src/types'
 
 const lines = (from: number, to: number): LogLine[] =>
@@ -42,6 +42,7 @@ test('ticks are round times', () => {
 
 test('amounts and durations are short', () => {
   assert.deepEqual([0, 999, 1000, 12_345, 1.5e9].map(amount), ['0 B', '999 B', '1.0 kB', '12 kB', '1.5 GB'])
+  assert.equal(memory(512 * 2 ** 20), '512 MiB')
   assert.deepEqual([1.26, 59, 61, 7300, 200_000].map(duration), ['1.3 s', '59 s', '1 min', '2 h', '2 d'])
 })
 

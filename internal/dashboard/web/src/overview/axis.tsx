@@ -26,6 +26,11 @@ export function Axis({ history, apps, from, to, at, live, onMove }: Props) {
   const lagging = lags(history.members, from, to)
   const broken = faults(history.marks, from, to)
   const begun = starts(history.marks, apps, 40 * perPixel)
+  // A label ends where the next one begins.
+  const room = (i: number) => {
+    const [left, next] = [x(begun[i]!.time), begun[i + 1]]
+    return next ? x(next.time) - left : Math.max(60, width - left)
+  }
   return (
     <div class="axis">
       <div class="lanes" ref={element}>
@@ -42,12 +47,12 @@ export function Axis({ history, apps, from, to, at, live, onMove }: Props) {
           <Bands {...bands} list={broken} kind="broken" />
         </Lane>
         <Lane name="Apps">
-          {begun.map((start) => (
+          {begun.map((start, i) => (
             <span
               key={start.time}
               class={`start ${start.bad ? 'bad' : ''}`}
               title={`${clock(start.time)} ${start.text}`}
-              style={{ left: px(x(start.time)), maxWidth: px(Math.max(60, width - x(start.time))) }}
+              style={{ left: px(x(start.time)), maxWidth: px(room(i)) }}
             >
               {start.text}
             </span>

@@ -3,10 +3,9 @@ import type { Component, Pod, Resources, State } from '../types'
 import { choose, link } from '../address'
 import { actionsFor, restoreAll, targetsOf, type Action } from '../actions/commands'
 import { Confirm, Fault } from '../actions/dialog'
-import { concerns } from '../header'
-import { healthOf, titleOf } from '../health'
+import { concerns, healthOf, titleOf } from '../health'
 import { HealthMark } from '../marks'
-import { amount } from '../units'
+import { memory } from '../units'
 
 interface Props {
   state: State
@@ -77,7 +76,7 @@ export function Selection({ state, components, selected, live, resources }: Prop
 function used(pods: Pod[]): string {
   const sum = (values: number[]) => values.reduce((total, value) => total + value, 0)
   const cpu = sum(pods.map((pod) => pod.cpu.used)) / 1000
-  return `${cpu.toFixed(2)} CPU, ${amount(sum(pods.map((pod) => pod.memory.used)))}`
+  return `${cpu.toFixed(2)} CPU, ${memory(sum(pods.map((pod) => pod.memory.used)))}`
 }
 
 function Concerns({ state, undo }: { state: State; undo: () => void }) {

@@ -29,7 +29,7 @@ function MigrationList() {
               Those of {app}, in the database {database}.{' '}
               {list.some((one) => one.state === 'pending') && (
                 <>
-                  Apply the pending ones: <code>pawskind migrate</code>
+                  Apply the pending ones: <code>pawskind db migrate</code>
                 </>
               )}
             </p>

@@ -31,7 +31,7 @@ export function Drift() {
               </button>
             </div>
             <p class="soft">
-              {equal} facts are equal, {accepted} differences are accepted, {unknown} facts are not known of {target}.
+              Equal facts: {equal}. Accepted differences: {accepted}. Not known of {target}: {unknown}.
               {mode === 'structural' && ' The stack does not run, so its files were compared.'}{' '}
               <code>pawskind diff {target}</code>
             </p>

@@ -1,7 +1,7 @@
 import type { Resources as Data, State, Use } from '../types'
 import { useFetch } from '../api'
 import { HealthMark } from '../marks'
-import { amount } from '../units'
+import { amount, memory } from '../units'
 import { px } from '../size'
 import { Content } from './table'
 
@@ -26,7 +26,7 @@ export function Resources({ state }: { state: State }) {
                 <tr key={node.name}>
                   <th scope="row">{node.name}</th>
                   <Amount use={node.cpu} text={cores} />
-                  <Amount use={node.memory} text={amount} />
+                  <Amount use={node.memory} text={memory} />
                   <Amount use={node.disk} text={amount} />
                 </tr>
               ))}
@@ -43,7 +43,7 @@ export function Resources({ state }: { state: State }) {
                   <tr key={pod.name}>
                     <th scope="row">{pod.name}</th>
                     <Amount use={pod.cpu} text={cores} />
-                    <Amount use={pod.memory} text={amount} />
+                    <Amount use={pod.memory} text={memory} />
                     <td>{traffic[pod.name] && `${amount(traffic[pod.name].received)}/s`}</td>
                     <td>{traffic[pod.name] && `${amount(traffic[pod.name].sent)}/s`}</td>
                   </tr>
