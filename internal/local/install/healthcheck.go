@@ -24,8 +24,10 @@ func (c *Client) CheckMessage(ctx context.Context, pod *corev1.Pod) string {
 	return ""
 }
 
-// checkEvent matches the beginning of the kubelet's messages, such as "Startup probe failed: ".
-var checkEvent = regexp.MustCompile(`^\w+ probe (failed|errored[^:]*): `)
+// checkEvent matches the beginning of the kubelet's messages, such as "Startup probe failed: ", with what the
+// container runtime says before the cause.
+var checkEvent = regexp.MustCompile(`^(\(combined from similar events\): )?\w+ probe (failed|errored[^:]*): ` +
+	`(.*unable to start container process: )?`)
 
 func lastCheck(events []corev1.Event) string {
 	var last corev1.Event

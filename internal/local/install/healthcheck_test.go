@@ -21,4 +21,8 @@ func TestLastCheck_ReturnsWhatTheCheckPrinted(t *testing.T) {
 	require.Equal(t, `exec: "curl": executable file not found`, lastCheck([]corev1.Event{
 		event(1, `Startup probe errored and resulted in unknown state: exec: "curl": executable file not found`),
 	}))
+	require.Equal(t, `exec: "curl": not found`, lastCheck([]corev1.Event{
+		event(1, `(combined from similar events): Startup probe errored and resulted in unknown state: rpc error: `+
+			`OCI runtime exec failed: unable to start container process: exec: "curl": not found`),
+	}))
 }
