@@ -48,7 +48,7 @@ jobs:
     env:
       PAWSKIND_CI_PATHS: >-
         ${{ matrix.part != 'pawskind' && format('test/apps/{0}/**', matrix.part) ||
-        'api/** charts/** cmd/** config/** controllers/** hack/** images/** internal/** go.mod go.sum Makefile docs/** test/podsecurity/** test/apps/*/Dockerfile pawskind.yaml .github/**' }}
+        'api/** charts/** cmd/** config/** controllers/** hack/** images/** internal/** go.mod go.sum Makefile README.md docs/** test/podsecurity/** test/apps/*/Dockerfile pawskind.yaml .github/**' }}
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - if: matrix.part == 'pawskind'

@@ -66,7 +66,7 @@ func TestOwnPipelineKnowsWhatAChangeAffects(t *testing.T) {
 		"test/apps/backend/pom.xml":         "unit (backend), integration, build, deploy, smoke",
 		"test/ci/apps/checks.go": "lint, unit (pawskind), unit (backend), unit (frontend), " +
 			"integration, build, deploy, smoke",
-		"README.md": "",
+		"SECURITY.md": "",
 	} {
 		require.Equal(t, want, strings.Join(affected(plan, changed), ", "), changed)
 	}
