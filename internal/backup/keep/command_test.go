@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -79,8 +80,11 @@ func TestImage_IsThatOfThisCheckout(t *testing.T) {
 		images.Repository(name))
 	require.NoError(t, os.WriteFile(filepath.Join(programs, "docker"), []byte(docker), 0o755))
 	t.Setenv("PATH", programs+":"+os.Getenv("PATH"))
-	checkout, err := filepath.Abs("../../..")
-	require.NoError(t, err)
+	checkout := t.TempDir() // this one may lack bin/member
+	require.NoError(t, os.CopyFS(filepath.Join(checkout, "images"), os.DirFS("../../../images")))
+	require.NoError(t, os.CopyFS(checkout, fstest.MapFS{
+		"go.mod": {}, "bin/member": {}, "hack/a": {}, "internal/noregistry/bases/a": {},
+	}))
 	config, err := project.Load(t.TempDir(), nil, map[string]string{"provider": "docker", "source": checkout})
 	require.NoError(t, err)
 	image, err := images.Find(name)
