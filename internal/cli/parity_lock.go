@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/project"
 )
 
-// LockOptions are the flags of parity lock.
+// LockOptions are the flags of diff lock.
 type LockOptions struct {
 	// Source is a path, or the context of a cluster. If empty, the running environment is described.
 	Source string
@@ -21,7 +21,7 @@ type LockOptions struct {
 	File string
 }
 
-// LockResult is the output of parity lock.
+// LockResult is the output of diff lock.
 type LockResult struct {
 	File  string `json:"file"`
 	Name  string `json:"name"`
