@@ -30,42 +30,42 @@ linters:
           list-mode: lax
           files:
             - $all
-            - "!**/internal/noregistry/**"
+            - "!**/internal/host/noregistry/**"
           deny:
-            - pkg: github.com/paws360/pawskind/internal/noregistry/
-              desc: use the package internal/noregistry
-        # The local CI (internal/ci) could be a program of its own. Only its tests may use the operator.
+            - pkg: github.com/paws360/pawskind/internal/host/noregistry/
+              desc: use the package internal/host/noregistry
+        # The local CI (internal/command/ci) could be a program of its own. Only its tests may use the operator.
         local-ci:
           list-mode: lax
           files:
-            - "**/internal/ci/**"
+            - "**/internal/command/ci/**"
             - "!$test"
           deny:
             - pkg: github.com/paws360/pawskind/api
               desc: part of the operator
             - pkg: github.com/paws360/pawskind/controllers
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/app
+            - pkg: github.com/paws360/pawskind/internal/stack/app
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/drill
+            - pkg: github.com/paws360/pawskind/internal/stack/drill
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/etcd
+            - pkg: github.com/paws360/pawskind/internal/stack/etcd
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/fault
+            - pkg: github.com/paws360/pawskind/internal/stack/fault
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/local/cluster
+            - pkg: github.com/paws360/pawskind/internal/host/cluster
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/local/install
+            - pkg: github.com/paws360/pawskind/internal/host/kube
               desc: part of the operator
             - pkg: github.com/paws360/pawskind/internal/operator
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/patroni
+            - pkg: github.com/paws360/pawskind/internal/stack/patroni
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/pki
+            - pkg: github.com/paws360/pawskind/internal/stack/pki
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/pods
+            - pkg: github.com/paws360/pawskind/internal/stack/pods
               desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/redis
+            - pkg: github.com/paws360/pawskind/internal/stack/redis
               desc: part of the operator
             - pkg: github.com/paws360/pawskind/internal/roles
               desc: part of the operator
@@ -109,7 +109,7 @@ linters:
       - source: '^\s*// \+kubebuilder'
         linters: [lll]
       # Users' files still have the old fields of kustomize.
-      - path: ^internal/parity/sources/offline\.go$
+      - path: ^internal/command/diff/sources/offline\.go$
         text: SA1019
         linters: [staticcheck]
       # Test helpers often have parameters with only one value, and tests need not close responses.

@@ -5,7 +5,7 @@ SHELL := /bin/bash
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # Programs, tests and tools are compiled with the same flags: what one has compiled, the others need not.
 # Debug information takes a seventh of the time, and collecting garbage before the compiler has 1 GB a fifth.
-# internal/local/gobuild and the workflows have the same flags.
+# internal/host/images/gobuild and the workflows have the same flags.
 GCSTART := $(shell go tool compile -d=gcstart=1000 -V >/dev/null 2>&1 && echo ' -d=gcstart=1000')
 COMPILE := -trimpath '-gcflags=all=-dwarf=false$(GCSTART)' -ldflags=-s
 export CGO_ENABLED := 0
@@ -284,13 +284,13 @@ test-leaks: images node-image ## Run end-to-end tests, then check unused rights 
 
 .PHONY: test-images
 test-images: host build ## Build apps in every language, and every image twice with the same result
-	@PAWSKIND_BUILD_ALL=1 go test -count=1 -timeout 60m -v -run BuildsImagesThatRun ./internal/build
+	@PAWSKIND_BUILD_ALL=1 go test -count=1 -timeout 60m -v -run BuildsImagesThatRun ./internal/host/images/build
 	@PAWSKIND_BUILD_TWICE=1 go test -count=1 -timeout 60m -v -run BuiltTwice ./test/supply
 
 .PHONY: test-upgrade
 test-upgrade: build ## Start the stack of each release, update it under load, and read everything back
 	@$(PAWSKIND) images build patroni-15 patroni-17
-	@SEEDS=10 go test -count=1 -timeout 30m -run GivesBackWhatWasSaved ./internal/backup/keep
+	@SEEDS=10 go test -count=1 -timeout 30m -run GivesBackWhatWasSaved ./internal/command/backup
 	@PAWSKIND_TEST_UPGRADE=1 go test -count=1 -timeout 120m -v ./test/upgrade $(FLAGS)
 
 .PHONY: test-release

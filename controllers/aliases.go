@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // hostAliases returns the host names that the spec gives to the databases and apps, with the addresses of their

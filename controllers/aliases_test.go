@@ -9,7 +9,7 @@ import (
 	coreac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
+	"github.com/paws360/pawskind/internal/stack/app"
 )
 
 func TestHostAliases_LeadToTheServices(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pki"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/pki"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // certificateSecrets are the Secrets of the certificates as they were read.

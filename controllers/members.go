@@ -11,7 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // members lists the pods of a component.

@@ -12,11 +12,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/etcd"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
 	"github.com/paws360/pawskind/internal/operator/rollout"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 func TestRolloutMembers(t *testing.T) {

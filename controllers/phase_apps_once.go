@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // +kubebuilder:rbac:groups=batch,resources=jobs,verbs=list;watch;create;patch;delete

@@ -13,9 +13,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/fault"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/fault"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 // reconcileChaos takes the next step of each declared fault. Faults inside a pod are injected by the

@@ -13,9 +13,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/paws360/pawskind/internal/etcd"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // reconcileEtcd runs the etcd cluster, changes its membership one member at a time, and restarts

@@ -14,9 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/etcd"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
+	"github.com/paws360/pawskind/internal/stack/etcd"
 )
 
 // membershipAPI accepts every change of an etcd cluster's membership and lists them.

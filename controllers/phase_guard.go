@@ -15,10 +15,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pods"
-	"github.com/paws360/pawskind/internal/roles"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // Waits before the operator checks again whether the user has removed an obstacle.
@@ -103,7 +102,7 @@ func (r *Reconciler) reconcileShared(ctx context.Context, s *scope) (result, err
 	if err != nil {
 		return result{}, err
 	}
-	objects := roles.Objects(s.env)
+	objects := pods.RoleObjects(s.env)
 	for _, spec := range s.env.Spec.Apps {
 		objects = append(objects, app.Network(s.env, spec, elsewhere[spec.Name]))
 	}

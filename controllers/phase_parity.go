@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // Keys of the ConfigMap with the target's facts.

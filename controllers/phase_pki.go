@@ -14,8 +14,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pki"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/pki"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // The operator writes only the Secrets of the certificates. Creation can be limited to names, because

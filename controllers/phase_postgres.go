@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/rollout"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // callTimeout bounds a request to a member. Patroni completes a switchover also if the client has gone.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // reconcileRedis runs Redis and its Sentinels.

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // renameMaster replaces all Sentinels together if the name of their master has changed, because Sentinels with

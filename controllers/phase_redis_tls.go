@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pki"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/pki"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // redisCertificates returns what Redis pods depend on: a new certificate or CA restarts them.

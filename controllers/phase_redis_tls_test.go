@@ -12,7 +12,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
-	"github.com/paws360/pawskind/internal/pki"
+	"github.com/paws360/pawskind/internal/stack/pki"
 )
 
 func redisPodSpec(tls bool) corev1.PodSpec {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // repairRoles corrects role labels that the members' own callbacks failed to set.

@@ -9,9 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/member/redispod"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/route"
-	"github.com/paws360/pawskind/internal/redis/redispod"
 )
 
 func TestPruneRoutes_RemovesOnlyUnwantedObjectsOfTheEnvironment(t *testing.T) {

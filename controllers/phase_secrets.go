@@ -15,10 +15,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/operator/rotation"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/pods"
+	"github.com/paws360/pawskind/internal/stack/rotation"
 )
 
 // +kubebuilder:rbac:groups="",resources=secrets,resourceNames=paws360-credentials,verbs=create;patch

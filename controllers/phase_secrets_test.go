@@ -12,7 +12,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
-	"github.com/paws360/pawskind/internal/operator/rotation"
+	"github.com/paws360/pawskind/internal/stack/rotation"
 )
 
 // TestReconcileRotation runs reconciles of a rotation of Redis' password in an environment without Redis

@@ -17,9 +17,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 func fakeClient(t *testing.T, objects ...client.Object) *fake.ClientBuilder {

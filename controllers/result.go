@@ -9,10 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/fault"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
-	"github.com/paws360/pawskind/internal/operator/rotation"
+	"github.com/paws360/pawskind/internal/stack/fault"
+	"github.com/paws360/pawskind/internal/stack/rotation"
 )
 
 // scope is an environment and everything that the phases of this reconcile have found so far.

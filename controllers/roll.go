@@ -9,9 +9,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/operator/rollout"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // rolling is a component whose outdated members are restarted.

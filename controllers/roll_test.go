@@ -19,10 +19,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/observer"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 var rollStart = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)

@@ -9,13 +9,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/etcd"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/operator/rotation"
-	"github.com/paws360/pawskind/internal/patroni"
-	"github.com/paws360/pawskind/internal/pods"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/internal/stack/pods"
+	"github.com/paws360/pawskind/internal/stack/redis"
+	"github.com/paws360/pawskind/internal/stack/rotation"
 )
 
 // grantRedis makes every Redis server and Sentinel accept the passwords that are valid now.

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // verdict compares an environment with what is known about its target.

@@ -3,7 +3,7 @@ package controllers
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/paws360/pawskind/internal/operator/rotation"
+	"github.com/paws360/pawskind/internal/stack/rotation"
 )
 
 // setSecrets shows the progress of a secret rotation. Before the secrets were read it changes nothing.

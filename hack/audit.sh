@@ -42,11 +42,11 @@ audit_go() {
       fi
       ;;
   esac
-  audit_go_part "the programs" -db "$database" ./cmd/... ./hack/... ./internal/noregistry/...
+  audit_go_part "the programs" -db "$database" ./cmd/... ./hack/... ./internal/host/noregistry/...
   # For the node image only the versions of modules are checked. Analysing all calls in Kubernetes takes
   # longer than building it.
   local module
-  for module in internal/noregistry/node/modules/*/; do
+  for module in internal/host/noregistry/node/modules/*/; do
     audit_go_part "$(basename "$module") of the node image" -db "$database" -C "$module" -scan module
   done
 }
@@ -85,7 +85,7 @@ audit_npm() {
     return
   fi
   audit_npm_in test/apps/frontend
-  audit_npm_in internal/dashboard/web
+  audit_npm_in internal/command/dashboard/web
 }
 
 audit_npm_in() { # folder
@@ -187,8 +187,8 @@ audit_workflows() {
   if ! (cd "$folder" && npm pack --silent "$package" && tar -xzf ./*.tgz) >"$report" 2>&1; then
     not_checked workflows "$package cannot be fetched: $(tail -n 1 "$report")" "Connect to the network, and install Node.js"
   elif ! PAWSKIND_WORKFLOW_SCHEMA=$folder/package/dist/workflow-v1.0.min.json \
-    go test -count=1 -run HasTheKeysOfGitHubs ./internal/ci/schema >"$report" 2>&1; then
-    found workflows "GitHub's schema has other keys: add them to internal/ci/schema/newer.go"
+    go test -count=1 -run HasTheKeysOfGitHubs ./internal/command/ci/schema >"$report" 2>&1; then
+    found workflows "GitHub's schema has other keys: add them to internal/command/ci/schema/newer.go"
   else
     clean workflows "the schema of workflows has the keys of GitHub's newest"
   fi

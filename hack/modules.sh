@@ -7,7 +7,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-modules=(. hack/tools hack/release internal/noregistry/node/modules/* test/chart)
+modules=(. hack/tools hack/release internal/host/noregistry/node/modules/* test/chart)
 trap 'rm -f go.work go.work.sum' EXIT
 go work init "${modules[@]}"
 go work sync
@@ -15,4 +15,4 @@ rm -f go.work go.work.sum
 for module in "${modules[@]}"; do
   (cd "$module" && GOWORK=off go mod tidy)
 done
-go test ./internal/release -run TestNodeModules_AreCurrent -update
+go test ./internal/host/release -run TestNodeModules_AreCurrent -update

@@ -25,14 +25,14 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/allports"
-	"github.com/paws360/pawskind/internal/dockerdns"
-	"github.com/paws360/pawskind/internal/fault/inject"
-	"github.com/paws360/pawskind/internal/fault/tap"
-	"github.com/paws360/pawskind/internal/fault/watch"
-	"github.com/paws360/pawskind/internal/logs/collect"
-	"github.com/paws360/pawskind/internal/traces/receive"
-	"github.com/paws360/pawskind/internal/usage"
+	"github.com/paws360/pawskind/internal/agent/faults/inject"
+	"github.com/paws360/pawskind/internal/agent/faults/tap"
+	"github.com/paws360/pawskind/internal/agent/faults/watch"
+	"github.com/paws360/pawskind/internal/agent/logs/collect"
+	"github.com/paws360/pawskind/internal/agent/network/allports"
+	"github.com/paws360/pawskind/internal/agent/network/dockerdns"
+	"github.com/paws360/pawskind/internal/agent/traces/receive"
+	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
 func main() {

@@ -13,9 +13,9 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/etcd/etcdpod"
-	"github.com/paws360/pawskind/internal/patroni/patronipod"
-	"github.com/paws360/pawskind/internal/redis/redispod"
+	"github.com/paws360/pawskind/internal/member/etcdpod"
+	"github.com/paws360/pawskind/internal/member/patronipod"
+	"github.com/paws360/pawskind/internal/member/redispod"
 )
 
 func main() {

@@ -5,12 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/paws360/pawskind/internal/backup/keep"
 	"github.com/paws360/pawskind/internal/cli"
+	"github.com/paws360/pawskind/internal/command/backup"
 )
 
 func (r *root) backup() *cobra.Command {
-	var o keep.Order
+	var o backup.Order
 	c := &cobra.Command{
 		Use: "backup [NAME]", Args: arguments(cobra.MaximumNArgs(1)),
 		Short: "Write dumps of all databases in their own formats",

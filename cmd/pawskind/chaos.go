@@ -8,8 +8,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/fault"
-	"github.com/paws360/pawskind/internal/fault/declare"
+	"github.com/paws360/pawskind/internal/command/chaos"
+	"github.com/paws360/pawskind/internal/stack/fault"
 )
 
 func (r *root) chaos() *cobra.Command {
@@ -52,7 +52,7 @@ carry them out. A fault lasts until you restore it, or for --duration.`,
 }
 
 func (r *root) fault(kind v1alpha1.FaultKind) *cobra.Command {
-	o := declare.Options{Kind: kind}
+	o := chaos.Options{Kind: kind}
 	word := fault.Command(kind)
 	example := "postgres/leader\n  pawskind chaos " + word + " etcd/2 --yes"
 	if fault.ConcernsClients(kind) || kind == v1alpha1.FaultMovedName {

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/paws360/pawskind/internal/ci/runner"
 	"github.com/paws360/pawskind/internal/cli"
+	"github.com/paws360/pawskind/internal/command/ci/runner"
 )
 
 func (r *root) ci() *cobra.Command {

@@ -6,8 +6,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/local/start"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 func (r *root) up() *cobra.Command {
@@ -44,7 +44,7 @@ it removes the cluster that it created. Data is always kept.`,
 	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "print what would be started, and start nothing")
 	c.Flags().StringSliceVar(&o.With, "with", nil,
 		"metrics: also collect the metrics of all services, until 'pawskind down'")
-	complete(c, "with", start.Metrics)
+	complete(c, "with", up.Metrics)
 	c.Flags().BoolVar(&databasesOnly, "databases-only", false,
 		"leave all other services to Docker Compose, until 'pawskind up --databases-only=false'")
 	c.Flags().BoolVar(&o.Retain, "retain", false, "keep the cluster when the start fails")

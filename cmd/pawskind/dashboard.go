@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/dashboard"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/local/workspace"
+	"github.com/paws360/pawskind/internal/command/dashboard"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 func (r *root) dashboard() *cobra.Command {
@@ -29,7 +29,7 @@ open. Other users and web sites cannot open it without the printed link.`,
 		RunE: r.with(func(c *cobra.Command, app *cli.App, _ []string) error {
 			return app.Dashboard(c.Context(), dashboard.Options{
 				Root: app.Config.Root, Open: r.workspace, Command: r.pawskind(c),
-				Dial: func(ctx context.Context, w *workspace.Workspace) (*install.Client, error) { return w.Client(ctx) },
+				Dial: func(ctx context.Context, w *workspace.Workspace) (*kube.Client, error) { return w.Client(ctx) },
 			}, port, browse)
 		}),
 	}

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/dev/migrations"
+	"github.com/paws360/pawskind/internal/command/db/migrations"
 )
 
 func (r *root) migrate() *cobra.Command {

@@ -4,8 +4,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/dev"
-	"github.com/paws360/pawskind/internal/dev/session"
+	"github.com/paws360/pawskind/internal/command/dev"
+	"github.com/paws360/pawskind/internal/command/dev/session"
 )
 
 func (r *root) dev() *cobra.Command {

@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/drill/apprunner"
-	"github.com/paws360/pawskind/internal/drill/appverdict"
-	"github.com/paws360/pawskind/internal/drill/runner"
+	"github.com/paws360/pawskind/internal/command/drill/apprunner"
+	"github.com/paws360/pawskind/internal/command/drill/appverdict"
+	"github.com/paws360/pawskind/internal/command/drill/runner"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
 func (r *root) drill() *cobra.Command {

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/logs/reader"
+	"github.com/paws360/pawskind/internal/command/logs/reader"
 )
 
 func (r *root) logs() *cobra.Command {

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/drill"
+	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
 var update = flag.Bool("update", false, "write docs/reference")

@@ -14,8 +14,8 @@ import (
 // changed are lines of releases that are different now, with the reason.
 var changed = map[string]string{
 	"flag pawskind logs --tail int64=100":                 "it counts the messages of all pods since the second release",
-	"key ports.backend,":                                  "still accepted, see internal/project/earlier.go",
-	"key ports.frontend,":                                 "still accepted, see internal/project/earlier.go",
+	"key ports.backend,":                                  "still accepted, see internal/host/project/earlier.go",
+	"key ports.frontend,":                                 "still accepted, see internal/host/project/earlier.go",
 	"key source,":                                         "a cloned repository must not choose the scripts of a build",
 	`value image.repository: "pawskind/`:                  "the images that 'images build' makes have another host",
 	"output of init: stack.etcd.others[].initScripts":     "it was always null",

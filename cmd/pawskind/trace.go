@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/traces"
+	"github.com/paws360/pawskind/internal/stack/traces"
 )
 
 func (r *root) trace() *cobra.Command {

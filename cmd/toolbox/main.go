@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/paws360/pawskind/internal/dev/relay"
-	"github.com/paws360/pawskind/internal/drill/clients"
-	"github.com/paws360/pawskind/internal/local/join/forward"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/pods"
+	"github.com/paws360/pawskind/internal/toolbox/clients"
+	"github.com/paws360/pawskind/internal/toolbox/forward"
+	"github.com/paws360/pawskind/internal/toolbox/relay"
 )
 
 func main() {

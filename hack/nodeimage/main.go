@@ -11,10 +11,10 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/nodeimage"
-	"github.com/paws360/pawskind/internal/noregistry"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images/nodeimage"
+	"github.com/paws360/pawskind/internal/host/noregistry"
+	"github.com/paws360/pawskind/internal/host/progress"
 )
 
 func main() {

@@ -13,7 +13,7 @@ readonly version=${VERSION:-$(git describe --tags --always)}
 export CGO_ENABLED=0 GOFLAGS=${GOFLAGS:--trimpath -gcflags=all=-dwarf=false}
 
 work=$(mktemp -d)
-trap 'rm -rf "$work" internal/release/packed.*' EXIT
+trap 'rm -rf "$work" internal/host/release/packed.*' EXIT
 
 # pack_sources ARCH: packs the sources, and the programs that run in the cluster, which is always Linux.
 pack_sources() {
@@ -26,8 +26,8 @@ pack_sources() {
   GOOS=linux GOARCH=$1 go build -buildvcs=false -ldflags "-s -w" -o "$work/sources/bin/" \
     ./cmd/manager ./cmd/agent ./cmd/member ./cmd/toolbox ./cmd/pause
   tar --create --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner --directory "$work/sources" . |
-    gzip -n > internal/release/packed.tar.gz
-  sha256sum internal/release/packed.tar.gz | cut -c1-12 > internal/release/packed.sha256
+    gzip -n > internal/host/release/packed.tar.gz
+  sha256sum internal/host/release/packed.tar.gz | cut -c1-12 > internal/host/release/packed.sha256
 }
 
 mkdir -p "$out"

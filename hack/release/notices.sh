@@ -21,4 +21,4 @@ done | sort -u | while read -r module version folder; do
   while read -r file; do cat "$file"; done <<<"$files"
 done
 section "The dashboard's page"
-sed -n '1,/\*\//p' internal/dashboard/web/dist/page.js
+sed -n '1,/\*\//p' internal/command/dashboard/web/dist/page.js

@@ -1,8 +1,8 @@
 package cli
 
 import (
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 // App runs commands in a project.

@@ -7,14 +7,14 @@ import (
 	"io"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/backup"
-	"github.com/paws360/pawskind/internal/backup/keep"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/backup"
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // Backup writes dumps of all databases as they are at one instant.
-func (a *App) Backup(ctx context.Context, o keep.Order) error {
-	saved, err := keep.Save(ctx, a.Workspace, a.UI, o)
+func (a *App) Backup(ctx context.Context, o backup.Order) error {
+	saved, err := backup.Save(ctx, a.Workspace, a.UI, o)
 	if err != nil {
 		return err
 	}
@@ -22,14 +22,14 @@ func (a *App) Backup(ctx context.Context, o keep.Order) error {
 }
 
 // printBackup prints the result as the specification has it (NFR-MAINT-002).
-func (ui *UI) printBackup(out io.Writer, r keep.Saved) {
+func (ui *UI) printBackup(out io.Writer, r backup.Saved) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	say("Backup created: %s/", project.Relative(r.Folder))
 	contents := map[string]string{
-		backup.PostgresFile: fmt.Sprintf("PostgreSQL pg_dump): %d rows", r.PostgresRows),
-		backup.RolesFile:    "PostgreSQL pg_dumpall --globals-only)",
-		backup.EtcdFile:     fmt.Sprintf("etcdctl snapshot save): %d keys", r.EtcdKeys),
-		backup.RedisFile:    fmt.Sprintf("Redis BGSAVE): %d keys", r.RedisKeys),
+		backupformat.PostgresFile: fmt.Sprintf("PostgreSQL pg_dump): %d rows", r.PostgresRows),
+		backupformat.RolesFile:    "PostgreSQL pg_dumpall --globals-only)",
+		backupformat.EtcdFile:     fmt.Sprintf("etcdctl snapshot save): %d keys", r.EtcdKeys),
+		backupformat.RedisFile:    fmt.Sprintf("Redis BGSAVE): %d keys", r.RedisKeys),
 	}
 	for _, file := range r.Files {
 		say("  - %s (%s", file.Name, cmp.Or(contents[file.Name], "PostgreSQL pg_dump)"))

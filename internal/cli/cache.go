@@ -14,9 +14,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"sigs.k8s.io/yaml"
 
-	"github.com/paws360/pawskind/internal/dev/cache"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/command/db/cache"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // CacheList is the output of cache ls.

@@ -12,9 +12,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/pki/renew"
+	"github.com/paws360/pawskind/internal/command/certs"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
 )
 
 // CertsResult lists the current certificates, starting with the CA's.
@@ -112,12 +112,12 @@ func (a *App) RenewCertificates(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	if names, err = renew.Names(env, names); err != nil {
+	if names, err = certs.Names(env, names); err != nil {
 		return err
 	}
 	env, _, err = progress.During(a, func(p *progress.Progress) (*v1alpha1.PawsEnvironment, error) {
 		p.Show(20, "Waiting for the new certificates")
-		return renew.Certificates(ctx, client, env, names)
+		return certs.Certificates(ctx, client, env, names)
 	})
 	if err != nil {
 		return err
@@ -136,14 +136,14 @@ func (a *App) RotateCA(ctx context.Context, wait bool) error {
 	if err != nil {
 		return err
 	}
-	if err := renew.CheckCA(env); err != nil {
+	if err := certs.CheckCA(env); err != nil {
 		return err
 	}
 	if !a.Confirm("This replaces the CA and restarts etcd and PostgreSQL twice, one member at a time. Continue?") {
 		return problem.New(problem.Interrupted, "nothing was done")
 	}
 	env, _, err = progress.During(a, func(p *progress.Progress) (*v1alpha1.PawsEnvironment, error) {
-		return renew.RotateCA(ctx, client, env, wait, p)
+		return certs.RotateCA(ctx, client, env, wait, p)
 	})
 	if err != nil {
 		return err
@@ -151,7 +151,7 @@ func (a *App) RotateCA(ctx context.Context, wait bool) error {
 	if !wait {
 		a.Note("The CA rotation has started. Watch it with: pawskind certs")
 	}
-	if _, err := renew.SaveCA(ctx, client, a.Config); err != nil || !wait {
+	if _, err := certs.SaveCA(ctx, client, a.Config); err != nil || !wait {
 		return err
 	}
 	r := certificates(env)
@@ -164,7 +164,7 @@ func (a *App) CA(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	content, err := renew.SaveCA(ctx, client, a.Config)
+	content, err := certs.SaveCA(ctx, client, a.Config)
 	if err != nil {
 		return err
 	}
@@ -179,6 +179,6 @@ func (a *App) Certificates(ctx context.Context) []string {
 	if err != nil {
 		return nil
 	}
-	names, _ := renew.Names(env, nil) // without names there is no error
+	names, _ := certs.Names(env, nil) // without names there is no error
 	return names
 }

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/fault"
-	"github.com/paws360/pawskind/internal/fault/declare"
+	"github.com/paws360/pawskind/internal/command/chaos"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/stack/fault"
 )
 
 // FaultResult is the state of a fault.
@@ -27,19 +27,19 @@ type ChaosResult struct {
 }
 
 // Fault declares a fault and waits until it is done or active.
-func (a *App) Fault(ctx context.Context, o declare.Options) error {
+func (a *App) Fault(ctx context.Context, o chaos.Options) error {
 	client, env, err := a.NamedEnvironment(ctx)
 	if err != nil {
 		return err
 	}
 	declared := o.Spec(time.Now())
-	meaning := declare.Meaning(ctx, client, env, o.Target)
-	if !a.Confirm("This will " + declare.Describe(declared, meaning) + ": " + fault.Effect(o.Kind) + ". Continue?") {
+	meaning := chaos.Meaning(ctx, client, env, o.Target)
+	if !a.Confirm("This will " + chaos.Describe(declared, meaning) + ": " + fault.Effect(o.Kind) + ". Continue?") {
 		return problem.New(problem.Interrupted, "nothing was done")
 	}
 	status, _, err := progress.During(a, func(p *progress.Progress) (v1alpha1.FaultStatus, error) {
 		p.Show(20, "Waiting for the fault")
-		return declare.Inject(ctx, client, env, declared)
+		return chaos.Inject(ctx, client, env, declared)
 	})
 	if err != nil {
 		return err
@@ -98,13 +98,13 @@ func (a *App) Restore(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	removed, err := declare.Remove(ctx, client, env, names)
+	removed, err := chaos.Remove(ctx, client, env, names)
 	if err != nil {
 		return err
 	}
 	_, _, err = progress.During(a, func(p *progress.Progress) (any, error) {
 		p.Show(50, "Waiting until the faults are undone")
-		return nil, declare.AwaitUndone(ctx, client, env, removed)
+		return nil, chaos.AwaitUndone(ctx, client, env, removed)
 	})
 	if err != nil {
 		return err

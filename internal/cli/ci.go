@@ -14,16 +14,16 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/artifacts"
-	"github.com/paws360/pawskind/internal/ci/pipeline"
-	"github.com/paws360/pawskind/internal/ci/schedule"
-	"github.com/paws360/pawskind/internal/ci/view"
-	"github.com/paws360/pawskind/internal/ci/workflow"
-	"github.com/paws360/pawskind/internal/githook"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/command/ci/pipeline"
+	"github.com/paws360/pawskind/internal/command/ci/schedule"
+	"github.com/paws360/pawskind/internal/command/ci/view"
+	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
-	"github.com/paws360/pawskind/internal/secrets"
 )
 
 // CIOptions control a run of a workflow.

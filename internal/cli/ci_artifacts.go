@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/artifacts"
-	"github.com/paws360/pawskind/internal/githook"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
 )
 
 // CIRuns is the output of `ci artifacts list` and `clean`.

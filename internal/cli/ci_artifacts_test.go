@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/artifacts"
-	"github.com/paws360/pawskind/internal/ci/compare"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/command/ci/compare"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

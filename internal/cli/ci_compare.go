@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/ci/compare"
-	"github.com/paws360/pawskind/internal/confined"
+	"github.com/paws360/pawskind/internal/command/ci/compare"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

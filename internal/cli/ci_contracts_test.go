@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/compare"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/compare"
 )
 
 func TestCIContracts(t *testing.T) {

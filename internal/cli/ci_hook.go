@@ -3,8 +3,8 @@ package cli
 import (
 	"context"
 
-	"github.com/paws360/pawskind/internal/githook"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // CIInstallHook installs or removes the pre-push hook.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
 )
 
 // repo returns an empty git repository and an app in it.

@@ -3,12 +3,12 @@ package cli
 import (
 	"context"
 
-	"github.com/paws360/pawskind/internal/ci/services"
-	"github.com/paws360/pawskind/internal/confined"
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/workspace"
+	"github.com/paws360/pawskind/internal/command/ci/services"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
 )
 
 // ciServices returns the provider of services for jobs: the databases of the running stack, or

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/services"
-	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/services"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
 )
 
 func TestCIServices_ReportMissingParts(t *testing.T) {

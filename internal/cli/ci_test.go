@@ -13,8 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/pipeline"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/pipeline"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

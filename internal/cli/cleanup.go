@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/cleanup"
-	"github.com/paws360/pawskind/internal/usage"
+	"github.com/paws360/pawskind/internal/command/lifecycle/cleanup"
+	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
 // Cleanup lists what takes room. Unless only the list is wanted, it asks, and then deletes what can be made again.

@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/local/workspace"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
 func appIn(t *testing.T, ui *UI) *App {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/local/clock"
+	"github.com/paws360/pawskind/internal/command/lifecycle/clock"
 )
 
 // TimeSyncResult is the output of time-sync.

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/local/join"
-	"github.com/paws360/pawskind/internal/local/start"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/command/composebridge"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/project/compose"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project/compose"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // ProviderMessage is a message to Docker Compose from the provider of a service.
@@ -81,11 +81,11 @@ func (p Provider) Up(ctx context.Context, a *App, name string) error {
 		return cmp.Or[error](err, problem.New(problem.OtherProject, "the cluster %s has the data of the Compose project %s",
 			a.Config.Name, other).Do("Give %s a cluster of its own: set PAWSKIND_NAME=%[1]s and PAWSKIND_PORTS=auto", p.Project))
 	}
-	service, err := join.ChooseService(ctx, a.Workspace, p.Project, name)
+	service, err := composebridge.ChooseService(ctx, a.Workspace, p.Project, name)
 	if err != nil {
 		return err
 	}
-	if err := start.Up(ctx, a.Workspace, a.UI, start.Options{Wait: true}); err != nil {
+	if err := up.Up(ctx, a.Workspace, a.UI, up.Options{Wait: true}); err != nil {
 		return err
 	}
 	variables, err := service.ClientVariables(ctx)

@@ -4,21 +4,21 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/dev/cache"
-	"github.com/paws360/pawskind/internal/dev/migrations"
-	"github.com/paws360/pawskind/internal/dev/session"
-	"github.com/paws360/pawskind/internal/etcd"
-	"github.com/paws360/pawskind/internal/local/status"
-	"github.com/paws360/pawskind/internal/migrate"
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/parity/comparison"
-	"github.com/paws360/pawskind/internal/patroni"
-	"github.com/paws360/pawskind/internal/redis"
-	"github.com/paws360/pawskind/internal/snapshot"
-	"github.com/paws360/pawskind/internal/support"
-	"github.com/paws360/pawskind/internal/traces"
-	"github.com/paws360/pawskind/internal/usage"
+	"github.com/paws360/pawskind/internal/command/db/cache"
+	"github.com/paws360/pawskind/internal/command/db/flyway"
+	"github.com/paws360/pawskind/internal/command/db/migrations"
+	"github.com/paws360/pawskind/internal/command/dev/session"
+	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/command/status"
+	"github.com/paws360/pawskind/internal/command/support"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/internal/stack/redis"
+	"github.com/paws360/pawskind/internal/stack/traces"
+	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
 func TestContractsOfDriftAndData(t *testing.T) {
@@ -39,14 +39,14 @@ func TestContractsOfDriftAndData(t *testing.T) {
 	}))
 	t.Run("migrate", contract("migrate", "pawskind db migrate -o json", migrations.Result{
 		Database: "shop", Applied: []migrations.Applied{{Script: "V3__add_rooms.sql", Seconds: 0.02}},
-		Trials: []migrate.Trial{
-			{Script: "V4__x.sql", Locks: []migrate.Lock{{Table: "courses", Mode: "AccessExclusive", Blocks: "writes"}}},
+		Trials: []flyway.Trial{
+			{Script: "V4__x.sql", Locks: []flyway.Lock{{Table: "courses", Mode: "AccessExclusive", Blocks: "writes"}}},
 		},
-		Replicas: []migrate.Replica{{Name: "patroni-2", Seconds: 0.01}},
+		Replicas: []flyway.Replica{{Name: "patroni-2", Seconds: 0.01}},
 	}))
 	t.Run("migrate-status", contract("migrate-status", "pawskind db migrate status -o json", MigrationStatus{
-		"shop", []migrate.Entry{
-			{Version: "3", Description: "add rooms", Script: "V3__add_rooms.sql", State: migrate.Pending},
+		"shop", []flyway.Entry{
+			{Version: "3", Description: "add rooms", Script: "V3__add_rooms.sql", State: flyway.Pending},
 		},
 	}))
 	t.Run("cache-ls",
@@ -113,10 +113,10 @@ func TestContractsOfObservation(t *testing.T) {
 			Waiting: "CrashLoopBackOff", LastEnd: "Error, status 1", Readiness: `{"status":"UP"}`,
 		}},
 	}))
-	saved := snapshot.Snapshot{Name: "before", Time: at, Bytes: 1 << 30, Frozen: 0.2}
+	saved := snapshotstore.Snapshot{Name: "before", Time: at, Bytes: 1 << 30, Frozen: 0.2}
 	t.Run("snapshot", contract("snapshot", "pawskind snapshot save -o json", saved))
 	t.Run("snapshots", contract("snapshots", "pawskind snapshot list -o json",
-		SnapshotsResult{Snapshots: []snapshot.Snapshot{saved}}))
+		SnapshotsResult{Snapshots: []snapshotstore.Snapshot{saved}}))
 	t.Run("top", contract("top", "pawskind top -o json", status.Usage{
 		Nodes: []usage.Node{{
 			Name: "pawskind-control-plane", CPU: usage.Use{Used: 500, Limit: 2000}, Inotify: &usage.Use{Used: 30, Limit: 128},

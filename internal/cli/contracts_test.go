@@ -16,21 +16,21 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/drill/appverdict"
-	"github.com/paws360/pawskind/internal/health"
-	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/local/platform"
-	"github.com/paws360/pawskind/internal/local/remove"
-	"github.com/paws360/pawskind/internal/local/start"
-	"github.com/paws360/pawskind/internal/local/status"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/command/doctor/platform"
+	"github.com/paws360/pawskind/internal/command/drill/appverdict"
+	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
+	"github.com/paws360/pawskind/internal/command/status"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/stack/drill"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 var update = flag.Bool("update", false, "update docs/contracts")
@@ -137,7 +137,7 @@ func TestContracts(t *testing.T) {
 			Notes:    []project.Note{{File: "compose.yaml", Line: 3, Text: "MAIL_KEY has no value"}},
 		},
 	}))
-	t.Run("dry-run", contract("up-dry-run", "pawskind up --dry-run -o json", start.Preview{
+	t.Run("dry-run", contract("up-dry-run", "pawskind up --dry-run -o json", up.Preview{
 		Environment: map[string]any{"kind": "PawsEnvironment"}, Variables: map[string][]string{"web": {"PORT"}},
 		Folders: []string{"/home/me/shop"}, Notes: []project.Note{{Text: "web runs as root"}},
 	}))
@@ -146,7 +146,7 @@ func TestContracts(t *testing.T) {
 			Name: "pawskind", State: cluster.Running, Context: "kind-pawskind",
 			Nodes: []cluster.Node{{Name: "pawskind-control-plane", State: "running"}},
 		},
-		Operator:    &install.OperatorStatus{Installed: true, Image: "pawskind/manager:1", Ready: true},
+		Operator:    &kube.OperatorStatus{Installed: true, Image: "pawskind/manager:1", Ready: true},
 		Environment: "paws360", Namespace: "paws360", Leader: "patroni-1", RedisMaster: "redis-1",
 		Addresses: []workspace.Address{{Name: "Frontend", Address: "http://localhost:3000"}},
 		Conditions: []status.Condition{
@@ -157,7 +157,7 @@ func TestContracts(t *testing.T) {
 			{Name: "postgres", Address: "patroni-leader.paws360.svc:5432", NodePort: 30432},
 		},
 	}))
-	t.Run("up", contract("up", "pawskind up -o json", start.Result{
+	t.Run("up", contract("up", "pawskind up -o json", up.Result{
 		Cluster: "pawskind", Context: "kind-pawskind", Namespace: "paws360", Environment: "paws360", Profile: "full",
 		Health: v1alpha1.Healthy, Healthy: 14, Members: 14,
 		Addresses:   []workspace.Address{{Name: "Redis", Address: "redis://localhost:6379"}},

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/dashboard"
+	"github.com/paws360/pawskind/internal/command/dashboard"
 )
 
 // DashboardResult is the output of dashboard.

@@ -5,7 +5,7 @@ import (
 	"os"
 	"os/exec"
 
-	"github.com/paws360/pawskind/internal/dev/migrations"
+	"github.com/paws360/pawskind/internal/command/db/migrations"
 )
 
 // Seed runs SQL files with test data, by default those that the apps name.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/dev/session"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/command/dev/session"
+	"github.com/paws360/pawskind/internal/host/progress"
 )
 
 // Dev runs apps on this machine in the place of their pods, and keeps them up to date with their sources.

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/githook"
-	"github.com/paws360/pawskind/internal/local/start"
-	"github.com/paws360/pawskind/internal/parity/comparison"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // DiffOptions are the flags of diff.
@@ -26,7 +26,7 @@ type DiffResult = comparison.Result
 func (a *App) Diff(ctx context.Context, o DiffOptions) error {
 	apply := func(ctx context.Context) error {
 		quiet := New(a.quiet(), a.Config, a.Version)
-		return start.Up(ctx, quiet.Workspace, quiet.UI, start.Options{Wait: true})
+		return up.Up(ctx, quiet.Workspace, quiet.UI, up.Options{Wait: true})
 	}
 	result, err := comparison.Diff{Workspace: a.Workspace, User: a.UI, Apply: apply}.Run(ctx, o.Options)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // A value of staging must not begin a workflow command of its own.

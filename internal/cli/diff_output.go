@@ -12,8 +12,8 @@ import (
 	"github.com/owenrumney/go-sarif/v3/pkg/report"
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 
-	"github.com/paws360/pawskind/internal/logs"
-	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/stack/logs"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // Formats of diff for other programs.

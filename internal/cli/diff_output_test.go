@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/parity/comparison"
+	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 func exampleDiff() DiffResult {

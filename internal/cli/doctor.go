@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/doctor"
-	"github.com/paws360/pawskind/internal/health"
+	"github.com/paws360/pawskind/internal/command/doctor"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 // DoctorResult is the output of doctor.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/drill/apprunner"
+	"github.com/paws360/pawskind/internal/command/drill/apprunner"
 )
 
 // DoctorFailover breaks the connections of the apps while it requests their pages.

@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/doctor"
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/command/doctor"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 func TestPrintDiagnoses(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"io"
 	"time"
 
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/drill/runner"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/drill/runner"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
 // DrillList lists the scenarios.

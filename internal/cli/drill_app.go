@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/drill/apprunner"
-	"github.com/paws360/pawskind/internal/drill/appverdict"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/drill/apprunner"
+	"github.com/paws360/pawskind/internal/command/drill/appverdict"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // DrillApp tests whether the project's apps survive failovers.

@@ -10,10 +10,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
-	"github.com/paws360/pawskind/internal/local/status"
-	"github.com/paws360/pawskind/internal/logs"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/command/status"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // HealthOptions control a health check.

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/appimages"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/progress"
 )
 
 // ImagesResult lists the images of pawskind.

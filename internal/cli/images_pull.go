@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/appimages"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

@@ -14,11 +14,11 @@ import (
 
 	"github.com/pmezard/go-difflib/difflib"
 
-	"github.com/paws360/pawskind/internal/confined"
-	"github.com/paws360/pawskind/internal/consent"
+	"github.com/paws360/pawskind/internal/command/init/plan"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
-	"github.com/paws360/pawskind/internal/project/plan"
 )
 
 // InitOptions are the flags of init.

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/etcd"
-	"github.com/paws360/pawskind/internal/logs"
-	"github.com/paws360/pawskind/internal/patroni"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/logs"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // Inspect shows the internal state of a database or an app, and with watch repeatedly until the context ends.

@@ -8,31 +8,45 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/backup"
-	"github.com/paws360/pawskind/internal/backup/keep"
-	"github.com/paws360/pawskind/internal/local/appimages"
-	"github.com/paws360/pawskind/internal/local/cleanup"
-	"github.com/paws360/pawskind/internal/local/clock"
-	"github.com/paws360/pawskind/internal/local/pause"
-	"github.com/paws360/pawskind/internal/local/upgrade"
+	"github.com/paws360/pawskind/internal/command/backup"
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/command/lifecycle/cleanup"
+	"github.com/paws360/pawskind/internal/command/lifecycle/clock"
+	"github.com/paws360/pawskind/internal/command/lifecycle/pause"
+	"github.com/paws360/pawskind/internal/command/upgrade"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/snapshot"
 )
 
-func exampleBackup() keep.Saved {
-	return keep.Saved{
-		Snapshot: snapshot.Snapshot{Name: "2026-12-21_14-32-15", Time: time.Unix(1, 0).UTC(), Bytes: 1 << 30, Frozen: 0.2},
-		Folder:   ".local/backups/2026-12-21_14-32-15", PostgresRows: 1250, EtcdKeys: 340, RedisKeys: 1540,
-		Files: []backup.File{{Name: backup.PostgresFile}, {Name: "postgres.second.dump"}, {Name: backup.EtcdFile},
-			{Name: backup.RedisFile, Bytes: 7, SHA256: "0a"}},
-		Verified: true, Deleted: []string{"2026-12-14_14-32-15"}, Seconds: 9.5,
+func exampleBackup() backup.Saved {
+	return backup.Saved{
+		Snapshot: snapshotstore.Snapshot{
+			Name:   "2026-12-21_14-32-15",
+			Time:   time.Unix(1, 0).UTC(),
+			Bytes:  1 << 30,
+			Frozen: 0.2,
+		},
+		Folder:       ".local/backups/2026-12-21_14-32-15",
+		PostgresRows: 1250,
+		EtcdKeys:     340,
+		RedisKeys:    1540,
+		Files: []backupformat.File{
+			{Name: backupformat.PostgresFile},
+			{Name: "postgres.second.dump"},
+			{Name: backupformat.EtcdFile},
+			{Name: backupformat.RedisFile, Bytes: 7, SHA256: "0a"},
+		},
+		Verified: true,
+		Deleted:  []string{"2026-12-14_14-32-15"},
+		Seconds:  9.5,
 	}
 }
 
 func TestContractsOfTheLifecycle(t *testing.T) {
 	rows, keys := int64(2), 1
 	t.Run("backup", contract("backup", "pawskind backup -o json", exampleBackup()))
-	t.Run("restore", contract("restore", "pawskind restore -o json", keep.Restored{
+	t.Run("restore", contract("restore", "pawskind restore -o json", backup.Restored{
 		From: "saved", Time: time.Unix(1, 0).UTC(), PostgresRows: &rows, EtcdKeys: &keys, Kept: "before", Seconds: 7,
 	}))
 	t.Run("cleanup", contract("cleanup", "pawskind cleanup -o json", cleanup.Result{
@@ -67,7 +81,7 @@ Deleted: 2026-12-14_14-32-15
 
 	out.Reset()
 	rows, keys := int64(1250), int64(0)
-	a.printRestore(&out, keep.Restored{From: "2025-11-27_14-32-15", PostgresRows: &rows, RedisKeys: &keys})
+	a.printRestore(&out, backup.Restored{From: "2025-11-27_14-32-15", PostgresRows: &rows, RedisKeys: &keys})
 	require.Equal(t, `Restored from backup 2025-11-27_14-32-15
   ✓ PostgreSQL: 1250 rows restored
   ✓ Redis: 0 keys restored

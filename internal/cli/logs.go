@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/paws360/pawskind/internal/logs/reader"
+	"github.com/paws360/pawskind/internal/command/logs/reader"
 )
 
 // Logs prints the messages of pods, merged by time.

@@ -9,7 +9,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // LogMessage is a message in the output of logs. Lines that continue a message have the same time or a later one.

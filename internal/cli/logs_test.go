@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 func TestPrinter(t *testing.T) {

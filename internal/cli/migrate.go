@@ -7,15 +7,15 @@ import (
 	"io"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/dev/migrations"
-	"github.com/paws360/pawskind/internal/migrate"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/db/flyway"
+	"github.com/paws360/pawskind/internal/command/db/migrations"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // MigrationStatus is the output of migrate status.
 type MigrationStatus struct {
-	Database   string          `json:"database"`
-	Migrations []migrate.Entry `json:"migrations"`
+	Database   string         `json:"database"`
+	Migrations []flyway.Entry `json:"migrations"`
 }
 
 // Migrate applies the pending migrations, and waits until the replicas have them. Without a name, app is the only one
@@ -81,7 +81,7 @@ func migrateSummary(r migrations.Result) string {
 	return "On the replicas: " + cmp.Or(strings.Join(parts, ", "), "there are none")
 }
 
-func (ui *UI) printTrials(out io.Writer, trials []migrate.Trial) {
+func (ui *UI) printTrials(out io.Writer, trials []flyway.Trial) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	for _, t := range trials {
 		if t.Skipped != "" {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // OperationResult is the result of an operation on PostgreSQL.
@@ -39,7 +39,7 @@ func (a *App) Operate(ctx context.Context, o patroni.Operation, member, force st
 	result, seconds, err := progress.During(a, func(p *progress.Progress) (r OperationResult, err error) {
 		r = OperationResult{Operation: string(o), Member: member}
 		p.Show(20, "Waiting for the %s", o)
-		r.Before, r.Leader, err = client.Operate(ctx, env, install.Operation{Kind: o, Member: member, Force: force})
+		r.Before, r.Leader, err = client.Operate(ctx, env, kube.Operation{Kind: o, Member: member, Force: force})
 		return r, err
 	})
 	if err != nil {

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/parity/comparison"
+	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // LockOptions are the flags of diff lock.

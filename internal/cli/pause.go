@@ -6,8 +6,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/local/pause"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/command/lifecycle/pause"
+	"github.com/paws360/pawskind/internal/host/progress"
 )
 
 // Pause freezes the stack. It keeps its memory, but uses no processor.

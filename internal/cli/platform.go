@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/platform"
+	"github.com/paws360/pawskind/internal/command/doctor/platform"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
 )
 
 // DoctorPlatform checks what pawskind assumes about this machine. It fails if a check does.

@@ -12,15 +12,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/backup"
-	"github.com/paws360/pawskind/internal/ci/workflow"
-	"github.com/paws360/pawskind/internal/drill/requests"
-	"github.com/paws360/pawskind/internal/local/start"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/parity/comparison"
-	"github.com/paws360/pawskind/internal/project"
-	"github.com/paws360/pawskind/internal/project/plan"
-	"github.com/paws360/pawskind/internal/secrets"
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/command/drill/requests"
+	"github.com/paws360/pawskind/internal/command/init/plan"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 // secret is a value that no message may have.
@@ -68,8 +68,8 @@ func readProject(t *testing.T, root, changed string) (messages []error) {
 	case "a.http":
 		_, err = requests.Parse(changed, content, os.DirFS(root))
 	case "roles.sql":
-		backup.ParseSchema(string(content)).Creation("a")
-		backup.PlanRoles(string(content), "", true)
+		backupformat.ParseSchema(string(content)).Creation("a")
+		backupformat.PlanRoles(string(content), "", true)
 	case "k8s", "ansible", "tf":
 		rules, failed := comparison.ReadRules(config)
 		require.NoError(t, failed)
@@ -78,7 +78,7 @@ func readProject(t *testing.T, root, changed string) (messages []error) {
 		_, err = plan.Find(t.Context(), root, "")
 		messages = append(messages, err)
 		quiet := func(string, ...any) {}
-		_, err = start.DryRun(t.Context(), &workspace.Workspace{Config: config, Notify: quiet}, start.Options{})
+		_, err = up.DryRun(t.Context(), &workspace.Workspace{Config: config, Notify: quiet}, up.Options{})
 	}
 	return append(messages, err)
 }

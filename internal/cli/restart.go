@@ -4,9 +4,9 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/paws360/pawskind/internal/drill/machine"
+	"github.com/paws360/pawskind/internal/command/drill/machine"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
 )
 
 // Restart restarts one service. Members restart one at a time, the leader last.

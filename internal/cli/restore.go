@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/backup/keep"
+	"github.com/paws360/pawskind/internal/command/backup"
 )
 
 // RestoreData puts back a backup, a snapshot or a dump of somebody else's database.
 func (a *App) RestoreData(ctx context.Context, from string) error {
-	restored, err := keep.Restore(ctx, a.Workspace, a.UI, from)
+	restored, err := backup.Restore(ctx, a.Workspace, a.UI, from)
 	if err != nil || restored == nil { // after a snapshot, the start has shown its result
 		return err
 	}
@@ -18,7 +18,7 @@ func (a *App) RestoreData(ctx context.Context, from string) error {
 }
 
 // printRestore prints the result as the specification has it (NFR-MAINT-002).
-func (ui *UI) printRestore(out io.Writer, r keep.Restored) {
+func (ui *UI) printRestore(out io.Writer, r backup.Restored) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	say("Restored from backup %s", r.From)
 	done := ui.Symbol("✓", "OK")

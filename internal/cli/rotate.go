@@ -6,8 +6,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/project"
-	"github.com/paws360/pawskind/internal/secrets/rotate"
+	"github.com/paws360/pawskind/internal/command/secrets/rotate"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // SecretsRotate replaces the named secrets, or all, while the stack runs.

@@ -6,9 +6,9 @@ import (
 	"io"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/local/appimages"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/local/sbom"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/images/sbom"
 )
 
 // SBOMResult is the output of `images sbom`.

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/command/secrets/generate"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/project"
-	"github.com/paws360/pawskind/internal/secrets"
-	"github.com/paws360/pawskind/internal/secrets/generate"
 )
 
 // SecretsResult is the output of the secrets commands. It contains names, never values.

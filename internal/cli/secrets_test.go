@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/secrets"
 )
 
 func TestSecrets_GenerateCheckShow(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"os"
 	"os/exec"
 
-	"github.com/paws360/pawskind/internal/dev/shell"
+	"github.com/paws360/pawskind/internal/command/db/shell"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

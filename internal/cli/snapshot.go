@@ -6,22 +6,22 @@ import (
 	"io"
 	"time"
 
-	"github.com/paws360/pawskind/internal/githook"
-	"github.com/paws360/pawskind/internal/local/status"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/snapshot"
-	"github.com/paws360/pawskind/internal/snapshot/keep"
-	"github.com/paws360/pawskind/internal/usage"
+	"github.com/paws360/pawskind/internal/command/snapshot"
+	"github.com/paws360/pawskind/internal/command/status"
+	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
+	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
 // SnapshotsResult lists the snapshots of the project's cluster, the newest first.
 type SnapshotsResult struct {
-	Snapshots []snapshot.Snapshot `json:"snapshots"`
+	Snapshots []snapshotstore.Snapshot `json:"snapshots"`
 }
 
 // SnapshotSave copies the data of all databases as they are at one instant. Without a name, the time is the name.
 func (a *App) SnapshotSave(ctx context.Context, name string) error {
-	one, seconds, err := keep.Save(ctx, a.Workspace, a.UI, name)
+	one, seconds, err := snapshot.Save(ctx, a.Workspace, a.UI, name)
 	if err != nil {
 		return err
 	}
@@ -33,15 +33,15 @@ func (a *App) SnapshotSave(ctx context.Context, name string) error {
 
 // SnapshotRestore goes back to a snapshot, by default the newest that was saved.
 func (a *App) SnapshotRestore(ctx context.Context, name string) error {
-	return keep.Restore(ctx, a.Workspace, a.UI, name)
+	return snapshot.Restore(ctx, a.Workspace, a.UI, name)
 }
 
 // SnapshotUndo puts back the data that the last restore has replaced.
-func (a *App) SnapshotUndo(ctx context.Context) error { return keep.Undo(ctx, a.Workspace, a.UI) }
+func (a *App) SnapshotUndo(ctx context.Context) error { return snapshot.Undo(ctx, a.Workspace, a.UI) }
 
 // SnapshotList lists the snapshots.
 func (a *App) SnapshotList() error {
-	list, err := keep.Keeper{Workspace: a.Workspace}.List()
+	list, err := snapshot.Keeper{Workspace: a.Workspace}.List()
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (a *App) SnapshotList() error {
 
 // SnapshotNames returns the names of the snapshots.
 func (a *App) SnapshotNames() []string {
-	list, _ := keep.Keeper{Workspace: a.Workspace}.List()
+	list, _ := snapshot.Keeper{Workspace: a.Workspace}.List()
 	names := make([]string, len(list))
 	for i, one := range list {
 		names[i] = one.Name
@@ -74,13 +74,13 @@ func (a *App) SnapshotNames() []string {
 
 // SnapshotDelete deletes snapshots.
 func (a *App) SnapshotDelete(ctx context.Context, names []string) error {
-	return keep.Delete(ctx, a.Workspace, a.UI, names)
+	return snapshot.Delete(ctx, a.Workspace, a.UI, names)
 }
 
 // SnapshotInstallHook installs or removes the hook that gives each git branch its own data.
 func (a *App) SnapshotInstallHook(ctx context.Context, remove bool) error {
 	if !remove {
-		if err := keep.OwnBranch(ctx, a.Workspace); err != nil {
+		if err := snapshot.OwnBranch(ctx, a.Workspace); err != nil {
 			return err
 		}
 	}
@@ -89,7 +89,7 @@ func (a *App) SnapshotInstallHook(ctx context.Context, remove bool) error {
 
 // SnapshotSwitch exchanges the databases' data after a change of the git branch.
 func (a *App) SnapshotSwitch(ctx context.Context) error {
-	exchanged, err := keep.FollowBranch(ctx, a.Workspace, a.UI)
+	exchanged, err := snapshot.FollowBranch(ctx, a.Workspace, a.UI)
 	if err != nil || !exchanged {
 		return err
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/status"
+	"github.com/paws360/pawskind/internal/command/status"
 )
 
 // Status shows the cluster and the environment's status without probing members.

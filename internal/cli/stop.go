@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/datadir"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/local/pause"
-	"github.com/paws360/pawskind/internal/local/remove"
+	"github.com/paws360/pawskind/internal/command/lifecycle/pause"
+	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -64,7 +64,7 @@ func (a *App) DownClean(ctx context.Context) error {
 
 // Reset deletes the cluster, all its data and the generated secrets.
 func (a *App) Reset(ctx context.Context, confirmation string) error {
-	if err := install.CheckData(a.Config.ClusterData()); err != nil {
+	if err := kube.CheckData(a.Config.ClusterData()); err != nil {
 		return err
 	}
 	if err := a.confirmReset(confirmation, datadir.Describe(a.Config.ClusterData())); err != nil {

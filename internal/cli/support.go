@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/support"
+	"github.com/paws360/pawskind/internal/command/support"
+	"github.com/paws360/pawskind/internal/host/progress"
 )
 
 // Support writes an archive that can be attached to a bug report: versions, conditions, events, recent logs and

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/local/status"
+	"github.com/paws360/pawskind/internal/command/status"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/usage"
+	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
 // Top shows what each member and the machine use, compared with their limits. With all, it includes the pods of

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/local/appimages"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/logs/search"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/traces"
+	"github.com/paws360/pawskind/internal/stack/logs/search"
+	"github.com/paws360/pawskind/internal/stack/traces"
 )
 
 // TraceResult has the traces with an identifier.
@@ -77,7 +77,7 @@ func traceReader(ctx context.Context, w *workspace.Workspace) (traces.Reader, er
 		return traces.Reader{}, err
 	}
 	return traces.Reader{
-		Search: search.Client{Get: client.SearchLogs, Now: time.Now}, Env: env, Operator: install.OperatorNamespace,
+		Search: search.Client{Get: client.SearchLogs, Now: time.Now}, Env: env, Operator: kube.OperatorNamespace,
 	}, nil
 }
 

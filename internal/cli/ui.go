@@ -14,10 +14,10 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // Formats of -o.

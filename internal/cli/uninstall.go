@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/local/remove"
+	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

@@ -11,17 +11,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/consent"
-	"github.com/paws360/pawskind/internal/local/start"
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // UpOptions are the flags of up.
 type UpOptions struct {
-	start.Options
+	up.Options
 	// DryRun prints what would be started, and starts nothing.
 	DryRun bool
 }
@@ -29,9 +29,9 @@ type UpOptions struct {
 // Up starts the stack from any state.
 func (a *App) Up(ctx context.Context, o UpOptions) error {
 	if !o.DryRun {
-		return start.Up(ctx, a.Workspace, a.UI, o.Options)
+		return up.Up(ctx, a.Workspace, a.UI, o.Options)
 	}
-	preview, err := start.DryRun(ctx, a.Workspace, o.Options)
+	preview, err := up.DryRun(ctx, a.Workspace, o.Options)
 	if err != nil {
 		return err
 	}
@@ -39,7 +39,7 @@ func (a *App) Up(ctx context.Context, o UpOptions) error {
 }
 
 // showPreview prints the environment that Up would apply.
-func (ui *UI) showPreview(preview *start.Preview) error {
+func (ui *UI) showPreview(preview *up.Preview) error {
 	if ui.Format == Text && !ui.Quiet {
 		for _, s := range preview.Services {
 			ui.Note("%s", s.Name)
@@ -80,11 +80,11 @@ func (ui *UI) showWants(wants []consent.Want) {
 }
 
 // ShowStarted prints the result of a start.
-func (ui *UI) ShowStarted(r start.Result) error {
+func (ui *UI) ShowStarted(r up.Result) error {
 	return ui.Show(r, func(out io.Writer) { ui.printUp(out, r) })
 }
 
-func (ui *UI) printUp(out io.Writer, r start.Result) {
+func (ui *UI) printUp(out io.Writer, r up.Result) {
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	switch {
 	case r.Report == nil:

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/upgrade"
+	"github.com/paws360/pawskind/internal/command/upgrade"
 )
 
 // UpgradePostgres runs the newest minor version of PostgreSQL, or takes the data to another major version. With

@@ -4,8 +4,8 @@ import (
 	"context"
 	"io"
 
-	"github.com/paws360/pawskind/internal/local/status"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/status"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // ShowVersion prints the versions. Parts that do not run have none.

@@ -17,7 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pki"
+	"github.com/paws360/pawskind/internal/stack/pki"
 )
 
 var certificateSecrets = []string{
@@ -59,7 +59,7 @@ func requestRenewal(t *testing.T, ns string, names ...string) {
 	// Only certificates that are older than the request are renewed.
 	request := pki.RequestRenewal("", names, time.Now().Add(time.Second))
 	env.Annotations = map[string]string{v1alpha1.AnnotationRenew: request}
-	require.NoError(t, kube.Patch(t.Context(), env, client.MergeFrom(before)))
+	require.NoError(t, k8s.Patch(t.Context(), env, client.MergeFrom(before)))
 }
 
 func TestAnEnvironmentGetsItsCertificates(t *testing.T) {
@@ -117,7 +117,7 @@ func TestCARotation_PublishesNewCAFirst(t *testing.T) {
 func TestADeletedCertificateComesBack(t *testing.T) {
 	ns, before := createCertified(t, nil)
 	secret := before[pki.Patroni]
-	require.NoError(t, kube.Delete(t.Context(), &secret))
+	require.NoError(t, k8s.Delete(t.Context(), &secret))
 	eventually(t, "patroni-tls exists again", func() bool { return get(t, ns, pki.Patroni, &corev1.Secret{}) })
 	after := secrets(t, ns)
 	require.Equal(t, before[pki.CA].Data["ca.crt"], after[pki.CA].Data["ca.crt"])
@@ -130,8 +130,8 @@ func TestForeignSecret_IsNotOverwritten(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: pki.Redis},
 		StringData: map[string]string{"tls.crt": "theirs"},
 	}
-	require.NoError(t, kube.Create(t.Context(), theirs))
-	require.NoError(t, kube.Create(t.Context(), environment(ns)))
+	require.NoError(t, k8s.Create(t.Context(), theirs))
+	require.NoError(t, k8s.Create(t.Context(), environment(ns)))
 	c := condition(t, ns, v1alpha1.ConditionCertificatesValid, v1alpha1.ReasonSecretForeign)
 	require.Contains(t, c.Message, pki.Redis)
 	require.Equal(t, "theirs", string(secrets(t, ns)[pki.Redis].Data["tls.crt"]))
@@ -143,7 +143,7 @@ func TestSuppliedCA_SignsCertificates(t *testing.T) {
 	ns := namespace(t)
 	require.NoError(
 		t,
-		kube.Create(
+		k8s.Create(
 			t.Context(),
 			&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "company-ca"}, Data: map[string][]byte{
 				"ca.crt": other[pki.CA].Data["ca.crt"], "ca.key": other[pki.CA].Data["ca.key"],
@@ -152,7 +152,7 @@ func TestSuppliedCA_SignsCertificates(t *testing.T) {
 	)
 	env := environment(ns)
 	env.Spec.TLS.CASecretRef = &v1alpha1.SecretReference{Name: "company-ca"}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	condition(t, ns, v1alpha1.ConditionCertificatesValid, v1alpha1.ReasonCertificatesIssued)
 	require.Equal(t, other[pki.CA].Data["ca.crt"], secrets(t, ns)[pki.Etcd].Data["ca.crt"])
 	require.Nil(t, status(t, ns).Certificates[0].RenewalTime, "a supplied CA is not renewed by the operator")
@@ -163,14 +163,14 @@ func TestSuppliedCertificate_IsIgnoredIfInvalid(t *testing.T) {
 	ns := namespace(t)
 	require.NoError(
 		t,
-		kube.Create(
+		k8s.Create(
 			t.Context(),
 			&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "theirs"}, Data: other[pki.Postgres].Data},
 		),
 	)
 	env := environment(ns)
 	env.Spec.TLS.Certificates.Postgres = &v1alpha1.SuppliedCertificate{SecretName: "theirs"}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	c := condition(t, ns, v1alpha1.ConditionCertificatesValid, v1alpha1.ReasonCertificateUnfit)
 	require.Contains(t, c.Message, "patroni-leader."+ns+".svc")
 	require.NotEmpty(t, secrets(t, ns)[pki.Postgres].Data["tls.crt"], "the environment starts with a generated one")
@@ -183,15 +183,15 @@ func TestTheOperatorWritesNoOtherSecrets(t *testing.T) {
 	role := &rbacv1.ClusterRole{}
 	require.NoError(t, yaml.Unmarshal(content, role))
 	role.Name = "operator-of-certificates"
-	require.NoError(t, kube.Create(t.Context(), role))
-	require.NoError(t, kube.Create(t.Context(), &rbacv1.ClusterRoleBinding{
+	require.NoError(t, k8s.Create(t.Context(), role))
+	require.NoError(t, k8s.Create(t.Context(), &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role.Name},
 		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: "operator"}},
 	}))
 	config := rest.CopyConfig(restConfig)
 	config.Impersonate.UserName = "operator"
-	operator, err := client.New(config, client.Options{Scheme: kube.Scheme()})
+	operator, err := client.New(config, client.Options{Scheme: k8s.Scheme()})
 	require.NoError(t, err)
 	env := environment(namespace(t))
 	env.UID = "1"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/etcd"
+	"github.com/paws360/pawskind/internal/stack/etcd"
 )
 
 // freeAddress returns the URL of an unused port of this machine.

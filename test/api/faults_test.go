@@ -11,9 +11,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/fault"
-	"github.com/paws360/pawskind/internal/fault/inject"
-	"github.com/paws360/pawskind/internal/fault/watch"
+	"github.com/paws360/pawskind/internal/agent/faults/inject"
+	"github.com/paws360/pawskind/internal/agent/faults/watch"
+	"github.com/paws360/pawskind/internal/stack/fault"
 )
 
 func TestWrongFaultsAreRefused(t *testing.T) {
@@ -55,7 +55,7 @@ func TestWrongFaultsAreRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			env := environment(ns)
 			env.Spec.Chaos = []v1alpha1.FaultSpec{c.fault}
-			require.ErrorContains(t, kube.Create(t.Context(), env, client.DryRunAll), c.want)
+			require.ErrorContains(t, k8s.Create(t.Context(), env, client.DryRunAll), c.want)
 		})
 	}
 }
@@ -65,25 +65,25 @@ func TestFaultTargets_AreValid(t *testing.T) {
 	for _, target := range fault.Targets() {
 		env := environment(ns)
 		env.Spec.Chaos = []v1alpha1.FaultSpec{{Name: "f", Kind: v1alpha1.FaultFreeze, Target: target}}
-		require.NoError(t, kube.Create(t.Context(), env, client.DryRunAll), target)
+		require.NoError(t, k8s.Create(t.Context(), env, client.DryRunAll), target)
 	}
 }
 
 func TestAFaultCannotBeChanged(t *testing.T) {
 	env := environment(namespace(t))
 	env.Spec.Chaos = []v1alpha1.FaultSpec{{Name: "f", Kind: v1alpha1.FaultKill, Target: "etcd/1"}}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	env.Spec.Chaos[0].Target = "etcd/2"
-	require.ErrorContains(t, kube.Update(t.Context(), env, client.DryRunAll), "a fault cannot be changed")
+	require.ErrorContains(t, k8s.Update(t.Context(), env, client.DryRunAll), "a fault cannot be changed")
 	env.Spec.Chaos = nil
-	require.NoError(t, kube.Update(t.Context(), env, client.DryRunAll), "it can be removed")
+	require.NoError(t, k8s.Update(t.Context(), env, client.DryRunAll), "it can be removed")
 }
 
 // The reconciler of these tests runs without --local.
 func TestFaults_AreRefusedUnlessClusterIsLocal(t *testing.T) {
 	env := environment(namespace(t))
 	env.Spec.Chaos = []v1alpha1.FaultSpec{{Name: "f", Kind: v1alpha1.FaultKill, Target: "etcd/1"}}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	condition(t, env.Namespace, v1alpha1.ConditionChaosActive, v1alpha1.ReasonFaultsRefused)
 	require.True(t, get(t, env.Namespace, "local", env))
 	require.Equal(t, v1alpha1.FaultRefused, env.Status.Chaos[0].State)
@@ -109,7 +109,7 @@ func TestWatcher_InjectsAndReportsFaults(t *testing.T) {
 	env.Spec.Chaos = []v1alpha1.FaultSpec{
 		{Name: "f", Kind: v1alpha1.FaultFreeze, Target: "etcd/1", Duration: &metav1.Duration{Duration: time.Minute}},
 	}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	now := metav1.NewMicroTime(time.Now())
 	ends := metav1.NewMicroTime(now.Add(time.Minute))
 	base := env.DeepCopy()
@@ -120,11 +120,11 @@ func TestWatcher_InjectsAndReportsFaults(t *testing.T) {
 			{Name: "etcd-2", UID: "u2", Node: "there", Container: "etcd"},
 		},
 	}}
-	require.NoError(t, kube.Status().Patch(t.Context(), env, client.MergeFrom(base)))
+	require.NoError(t, k8s.Status().Patch(t.Context(), env, client.MergeFrom(base)))
 
 	clock := now.Time
 	h := &fakeInjector{}
-	watcher := &watch.Watcher{Client: kube, Node: "here", Injector: h, Now: func() time.Time { return clock }}
+	watcher := &watch.Watcher{Client: k8s, Node: "here", Injector: h, Now: func() time.Time { return clock }}
 	reported := func() []v1alpha1.AgentStatus {
 		_, err := watcher.Reconcile(t.Context(), reconcile.Request{})
 		require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/config"
-	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -24,7 +24,7 @@ func member(t *testing.T, namespace, pod string) client.Client {
 		Groups:   []string{"system:serviceaccounts", "system:authenticated"},
 		Extra:    map[string][]string{"authentication.kubernetes.io/pod-name": {pod}},
 	}
-	as, err := client.New(c, client.Options{Scheme: kube.Scheme()})
+	as, err := client.New(c, client.Options{Scheme: k8s.Scheme()})
 	require.NoError(t, err)
 	return as
 }
@@ -32,13 +32,13 @@ func member(t *testing.T, namespace, pod string) client.Client {
 // applyMemberPolicy installs the admission policy from the operator's own manifests.
 func applyMemberPolicy(t *testing.T) {
 	t.Helper()
-	objects, err := install.Decode(config.Manifests())
+	objects, err := kube.Decode(config.Manifests())
 	require.NoError(t, err)
 	installed := 0
 	for _, o := range objects {
 		if strings.HasPrefix(o.GetKind(), "ValidatingAdmissionPolicy") {
 			installed++
-			require.NoError(t, kube.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test")))
+			require.NoError(t, k8s.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test")))
 		}
 	}
 	require.Equal(t, 2, installed)
@@ -56,7 +56,7 @@ func TestMemberToken_ChangesNothingButTheRoleLabel(t *testing.T) {
 			},
 			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "image"}}},
 		}
-		require.NoError(t, kube.Create(t.Context(), p))
+		require.NoError(t, k8s.Create(t.Context(), p))
 		return p
 	}
 	database, cache, app := pod("patroni-9", naming.Postgres), pod("redis-9", naming.Redis), pod("backend-9", "backend")
@@ -104,7 +104,7 @@ func TestMemberToken_ChangesNothingButTheRoleLabel(t *testing.T) {
 	}
 	require.NoError(
 		t,
-		kube.Patch(
+		k8s.Patch(
 			t.Context(),
 			app,
 			client.RawPatch("application/merge-patch+json", []byte(`{"metadata":{"labels":{"a":"b"}}}`)),

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // Without a target, the condition says so.
@@ -41,7 +41,7 @@ func TestDriftFollowsItsTarget(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "facts-of-staging"},
 		Data:       map[string]string{"target.yaml": string(content)},
 	}
-	require.NoError(t, kube.Create(t.Context(), config))
+	require.NoError(t, k8s.Create(t.Context(), config))
 	require.Contains(t, condition(t, ns, v1alpha1.ConditionDrifted, v1alpha1.ReasonCriticalDrift).Message, "patroni.ttl")
 	env := &v1alpha1.PawsEnvironment{}
 	require.True(t, get(t, ns, "local", env))
@@ -51,7 +51,7 @@ func TestDriftFollowsItsTarget(t *testing.T) {
 	content, err = target.Lock(parity.BuiltIn())
 	require.NoError(t, err)
 	config.Data["target.yaml"] = string(content)
-	require.NoError(t, kube.Update(t.Context(), config))
+	require.NoError(t, k8s.Update(t.Context(), config))
 	c := condition(t, ns, v1alpha1.ConditionDrifted, v1alpha1.ReasonTargetUnknown)
 	require.Contains(t, c.Message, "too little is known about staging", "one equal fact is no all-clear")
 }

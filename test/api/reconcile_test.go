@@ -26,7 +26,7 @@ import (
 // get reads an object of the namespace. It returns false if the object does not exist.
 func get(t *testing.T, namespace, name string, object client.Object) bool {
 	t.Helper()
-	err := kube.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: name}, object)
+	err := k8s.Get(t.Context(), types.NamespacedName{Namespace: namespace, Name: name}, object)
 	if err != nil && !apierrors.IsNotFound(err) {
 		t.Logf("reading %s: %v", name, err)
 	}
@@ -57,7 +57,7 @@ func started(t *testing.T, change func(*v1alpha1.PawsEnvironmentSpec)) string {
 	if change != nil {
 		change(&env.Spec)
 	}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	for _, name := range []string{"etcd", "patroni", "redis", "sentinel"} {
 		eventually(t, name+" is created", func() bool { return get(t, env.Namespace, name, &appsv1.StatefulSet{}) })
 	}
@@ -100,7 +100,7 @@ func TestReconciler_RepairsForeignEdits(t *testing.T) {
 	require.True(t, get(t, ns, "redis", set))
 	before := set.DeepCopy()
 	set.Spec.Template.Spec.Containers[0].Image = "another"
-	require.NoError(t, kube.Patch(t.Context(), set, client.MergeFrom(before), client.FieldOwner("somebody")))
+	require.NoError(t, k8s.Patch(t.Context(), set, client.MergeFrom(before), client.FieldOwner("somebody")))
 	eventually(t, "the image is restored", func() bool {
 		return get(t, ns, "redis", set) && set.Spec.Template.Spec.Containers[0].Image == "redis"
 	})
@@ -112,7 +112,7 @@ func TestReconciler_RecreatesDeletedObjects(t *testing.T) {
 	service := &corev1.Service{}
 	require.True(t, get(t, ns, "redis-master", service))
 	uid := service.UID
-	require.NoError(t, kube.Delete(t.Context(), service))
+	require.NoError(t, k8s.Delete(t.Context(), service))
 	eventually(t, "redis-master exists again", func() bool {
 		fresh := &corev1.Service{}
 		return get(t, ns, "redis-master", fresh) && fresh.UID != uid
@@ -122,7 +122,7 @@ func TestReconciler_RecreatesDeletedObjects(t *testing.T) {
 func hasEvent(t *testing.T, ns, reason, note string) bool {
 	t.Helper()
 	list := &eventsv1.EventList{}
-	require.NoError(t, kube.List(t.Context(), list, client.InNamespace(ns)))
+	require.NoError(t, k8s.List(t.Context(), list, client.InNamespace(ns)))
 	for _, e := range list.Items {
 		if e.Reason == reason && strings.Contains(e.Note, note) {
 			return true
@@ -135,7 +135,7 @@ func TestASecondEnvironmentOfANamespaceIsStalled(t *testing.T) {
 	ns := started(t, nil)
 	second := environment(ns)
 	second.Name = "other"
-	require.NoError(t, kube.Create(t.Context(), second))
+	require.NoError(t, k8s.Create(t.Context(), second))
 	eventually(t, "the second environment is stalled", func() bool {
 		env := &v1alpha1.PawsEnvironment{}
 		get(t, ns, "other", env)
@@ -148,8 +148,8 @@ func TestSecrets_MissingOnesAreGenerated(t *testing.T) {
 	env := environment(namespace(t))
 	secret := &corev1.Secret{}
 	require.True(t, get(t, env.Namespace, "paws360-secrets", secret))
-	require.NoError(t, kube.Delete(t.Context(), secret))
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Delete(t.Context(), secret))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	eventually(t, "etcd starts", func() bool { return get(t, env.Namespace, "etcd", &appsv1.StatefulSet{}) })
 	credentials := &corev1.Secret{}
 	require.True(t, get(t, env.Namespace, naming.Credentials, credentials))
@@ -163,8 +163,8 @@ func TestSecrets_UnusableOnesAreNamed(t *testing.T) {
 	secret := &corev1.Secret{}
 	require.True(t, get(t, env.Namespace, "paws360-secrets", secret))
 	secret.Data[naming.KeyRedisPassword] = []byte("two\nlines")
-	require.NoError(t, kube.Update(t.Context(), secret))
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Update(t.Context(), secret))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	c := condition(t, env.Namespace, v1alpha1.ConditionStalled, v1alpha1.ReasonSecretInvalid)
 	require.Contains(t, c.Message, naming.KeyRedisPassword)
 	require.False(t, get(t, env.Namespace, "etcd", &appsv1.StatefulSet{}), "nothing is started")
@@ -173,7 +173,7 @@ func TestSecrets_UnusableOnesAreNamed(t *testing.T) {
 func TestASuspendedEnvironmentIsLeftAlone(t *testing.T) {
 	env := environment(namespace(t))
 	env.Spec.Suspend = true
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	condition(t, env.Namespace, v1alpha1.ConditionStalled, v1alpha1.ReasonSuspended)
 	require.False(t, get(t, env.Namespace, "etcd", &appsv1.StatefulSet{}))
 }
@@ -181,7 +181,7 @@ func TestASuspendedEnvironmentIsLeftAlone(t *testing.T) {
 func TestAppsThatNeedEachOtherAreStalled(t *testing.T) {
 	env := environment(namespace(t))
 	env.Spec.Apps = []v1alpha1.AppSpec{app("a", "b"), app("b", "a")}
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	c := condition(t, env.Namespace, v1alpha1.ConditionStalled, v1alpha1.ReasonDependencyCycle)
 	require.Contains(t, c.Message, "a → b → a")
 }
@@ -196,7 +196,7 @@ func TestApps_FollowTheSpec(t *testing.T) {
 	require.True(t, get(t, ns, "local", env))
 	before := env.DeepCopy()
 	env.Spec.Apps = env.Spec.Apps[1:]
-	require.NoError(t, kube.Patch(t.Context(), env, client.MergeFrom(before)))
+	require.NoError(t, k8s.Patch(t.Context(), env, client.MergeFrom(before)))
 	eventually(t, "free is deleted with its Service", func() bool {
 		return !get(t, ns, "free", &appsv1.Deployment{}) && !get(t, ns, "free", &corev1.Service{})
 	})
@@ -220,16 +220,16 @@ func TestApps_WaitForThoseThatRunOnce(t *testing.T) {
 		},
 		Spec: job.Spec.Template.Spec,
 	}
-	require.NoError(t, kube.Create(t.Context(), pod))
+	require.NoError(t, k8s.Create(t.Context(), pod))
 	pod.Status.Phase = corev1.PodSucceeded
-	require.NoError(t, kube.Status().Update(t.Context(), pod))
+	require.NoError(t, k8s.Status().Update(t.Context(), pod))
 	eventually(t, "backend starts", func() bool { return get(t, ns, "backend", &appsv1.Deployment{}) })
 
 	env := &v1alpha1.PawsEnvironment{}
 	require.True(t, get(t, ns, "local", env))
 	before := env.DeepCopy()
 	env.Spec.Apps[0].Image = "migrate:2"
-	require.NoError(t, kube.Patch(t.Context(), env, client.MergeFrom(before)))
+	require.NoError(t, k8s.Patch(t.Context(), env, client.MergeFrom(before)))
 	eventually(t, "the new version of migrate starts", func() bool {
 		next := &batchv1.Job{}
 		return get(t, ns, "migrate", next) && next.UID != job.UID
@@ -242,8 +242,8 @@ func TestStorageGrows(t *testing.T) {
 	class := &storagev1.StorageClass{
 		ObjectMeta: metav1.ObjectMeta{Name: "grows"}, Provisioner: "example.com/none", AllowVolumeExpansion: ptr(true),
 	}
-	require.NoError(t, kube.Create(t.Context(), class))
-	t.Cleanup(func() { _ = kube.Delete(context.Background(), class) })
+	require.NoError(t, k8s.Create(t.Context(), class))
+	t.Cleanup(func() { _ = k8s.Delete(context.Background(), class) })
 	request := func(size string) corev1.VolumeResourceRequirements {
 		return corev1.VolumeResourceRequirements{
 			Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(size)},
@@ -256,15 +256,15 @@ func TestStorageGrows(t *testing.T) {
 			Resources: request("1Gi"),
 		},
 	}
-	require.NoError(t, kube.Create(t.Context(), claim))
+	require.NoError(t, k8s.Create(t.Context(), claim))
 	claim.Status.Phase = corev1.ClaimBound
-	require.NoError(t, kube.Status().Update(t.Context(), claim))
+	require.NoError(t, k8s.Status().Update(t.Context(), claim))
 
 	env := &v1alpha1.PawsEnvironment{}
 	require.True(t, get(t, ns, "local", env))
 	grown := env.DeepCopy()
 	grown.Spec.Postgres.Storage.Size = "30Gi"
-	require.NoError(t, kube.Patch(t.Context(), grown, client.MergeFrom(env)))
+	require.NoError(t, k8s.Patch(t.Context(), grown, client.MergeFrom(env)))
 	eventually(t, "the volume grows", func() bool {
 		return get(t, ns, "data-patroni-1", claim) && claim.Spec.Resources.Requests.Storage().String() == "30Gi"
 	})

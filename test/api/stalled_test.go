@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -47,12 +47,12 @@ func TestStalled_EndsWithItsCause(t *testing.T) {
 		t.Run(reason, func(t *testing.T) {
 			env := environment(namespace(t))
 			c.cause(t, env)
-			require.NoError(t, kube.Create(t.Context(), env))
+			require.NoError(t, k8s.Create(t.Context(), env))
 			condition(t, env.Namespace, v1alpha1.ConditionStalled, reason)
 			require.True(t, get(t, env.Namespace, env.Name, env))
 			before := env.DeepCopy()
 			c.fix(t, env)
-			require.NoError(t, kube.Patch(t.Context(), env, client.MergeFrom(before)))
+			require.NoError(t, k8s.Patch(t.Context(), env, client.MergeFrom(before)))
 			continues(t, env)
 		})
 	}
@@ -60,19 +60,19 @@ func TestStalled_EndsWithItsCause(t *testing.T) {
 
 func TestStalled_EndsInANamespaceOfItsOwn(t *testing.T) {
 	first := environment(namespace(t))
-	require.NoError(t, kube.Create(t.Context(), first))
+	require.NoError(t, k8s.Create(t.Context(), first))
 	continues(t, first)
 	second := environment(first.Namespace)
 	second.Name = "other"
-	require.NoError(t, kube.Create(t.Context(), second))
+	require.NoError(t, k8s.Create(t.Context(), second))
 	eventually(t, "the second environment is stalled", func() bool {
 		return get(t, second.Namespace, second.Name, second) &&
 			meta.IsStatusConditionTrue(second.Status.Conditions, v1alpha1.ConditionStalled)
 	})
 	moved := environment(namespace(t))
 	moved.Name = second.Name
-	require.NoError(t, kube.Delete(t.Context(), second))
-	require.NoError(t, kube.Create(t.Context(), moved))
+	require.NoError(t, k8s.Delete(t.Context(), second))
+	require.NoError(t, k8s.Create(t.Context(), moved))
 	continues(t, moved)
 }
 
@@ -88,7 +88,7 @@ func continues(t *testing.T, env *v1alpha1.PawsEnvironment) {
 // writeSecrets writes the environment's Secret as 'pawskind up' does.
 func writeSecrets(t *testing.T, env *v1alpha1.PawsEnvironment, value string) {
 	t.Helper()
-	user, err := install.NewClient(restConfig)
+	user, err := kube.NewClient(restConfig)
 	require.NoError(t, err)
 	secrets := map[string]string{}
 	for _, key := range naming.RequiredKeys() {

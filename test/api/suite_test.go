@@ -28,7 +28,7 @@ import (
 )
 
 var (
-	kube       client.Client
+	k8s       client.Client
 	restConfig *rest.Config
 )
 
@@ -87,7 +87,7 @@ func startReconciler(ctx context.Context, config *rest.Config) error {
 		}
 	}()
 	restConfig = config
-	kube, err = client.New(config, client.Options{Scheme: scheme})
+	k8s, err = client.New(config, client.Options{Scheme: scheme})
 	return err
 }
 
@@ -96,9 +96,9 @@ func startReconciler(ctx context.Context, config *rest.Config) error {
 func namespace(t *testing.T) string {
 	t.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
-	require.NoError(t, kube.Create(t.Context(), ns))
+	require.NoError(t, k8s.Create(t.Context(), ns))
 	t.Cleanup(func() {
-		require.NoError(t, kube.DeleteAllOf(context.Background(), &v1alpha1.PawsEnvironment{}, client.InNamespace(ns.Name)))
+		require.NoError(t, k8s.DeleteAllOf(context.Background(), &v1alpha1.PawsEnvironment{}, client.InNamespace(ns.Name)))
 	})
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns.Name, Name: "paws360-secrets"},
@@ -107,7 +107,7 @@ func namespace(t *testing.T) string {
 	for _, key := range naming.RequiredKeys() {
 		secret.StringData[key] = "value-of-" + key
 	}
-	require.NoError(t, kube.Create(t.Context(), secret))
+	require.NoError(t, k8s.Create(t.Context(), secret))
 	return ns.Name
 }
 

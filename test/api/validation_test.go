@@ -61,11 +61,11 @@ func TestWrongSpecsAreRefused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			env := environment(ns)
-			require.NoError(t, kube.Create(t.Context(), env, client.DryRunAll), "the defaults are valid")
+			require.NoError(t, k8s.Create(t.Context(), env, client.DryRunAll), "the defaults are valid")
 			env = env.DeepCopy()
 			env.ResourceVersion, env.UID = "", ""
 			c.change(&env.Spec)
-			require.ErrorContains(t, kube.Create(t.Context(), env, client.DryRunAll), c.want)
+			require.ErrorContains(t, k8s.Create(t.Context(), env, client.DryRunAll), c.want)
 		})
 	}
 }
@@ -95,7 +95,7 @@ func TestParametersThatUndoProtectionAreRefused(t *testing.T) {
 		t.Run(c.name+"="+c.value, func(t *testing.T) {
 			env := environment(namespace(t))
 			env.Spec.Postgres.Parameters = map[string]string{c.name: c.value}
-			require.ErrorContains(t, kube.Create(t.Context(), env, client.DryRunAll), c.want)
+			require.ErrorContains(t, k8s.Create(t.Context(), env, client.DryRunAll), c.want)
 		})
 	}
 }
@@ -106,7 +106,7 @@ func TestOrdinaryParametersAreAccepted(t *testing.T) {
 		"work_mem": "8MB", "synchronous_commit": "remote_apply", "io_method": "worker",
 		"pg_stat_statements.track": "all", "shared_preload_libraries": "pg_stat_statements",
 	}
-	require.NoError(t, kube.Create(t.Context(), env, client.DryRunAll))
+	require.NoError(t, k8s.Create(t.Context(), env, client.DryRunAll))
 }
 
 func TestChangesThatCannotBeMadeAreRefused(t *testing.T) {
@@ -129,10 +129,10 @@ func TestChangesThatCannotBeMadeAreRefused(t *testing.T) {
 				Storage:   v1alpha1.StorageSpec{Size: "1Gi", StorageClassName: ptr("one")},
 			}
 			env.Spec.Suspend = true
-			require.NoError(t, kube.Create(t.Context(), env))
+			require.NoError(t, k8s.Create(t.Context(), env))
 			before := env.DeepCopy()
 			c.change(&env.Spec)
-			require.ErrorContains(t, kube.Patch(t.Context(), env, client.MergeFrom(before)), c.want)
+			require.ErrorContains(t, k8s.Patch(t.Context(), env, client.MergeFrom(before)), c.want)
 		})
 	}
 }
@@ -140,15 +140,15 @@ func TestChangesThatCannotBeMadeAreRefused(t *testing.T) {
 func TestStorageMayGrow(t *testing.T) {
 	env := environment(namespace(t))
 	env.Spec.Suspend = true
-	require.NoError(t, kube.Create(t.Context(), env))
+	require.NoError(t, k8s.Create(t.Context(), env))
 	before := env.DeepCopy()
 	env.Spec.Postgres.Storage.Size = "10Gi"
-	require.NoError(t, kube.Patch(t.Context(), env, client.MergeFrom(before)))
+	require.NoError(t, k8s.Patch(t.Context(), env, client.MergeFrom(before)))
 }
 
 func TestAnEmptySpecIsProductionsShape(t *testing.T) {
 	env := environment(namespace(t))
-	require.NoError(t, kube.Create(t.Context(), env, client.DryRunAll))
+	require.NoError(t, k8s.Create(t.Context(), env, client.DryRunAll))
 	spec := env.Spec
 	require.EqualValues(t, 3, spec.Etcd.Replicas)
 	require.EqualValues(t, 3, spec.Postgres.Replicas)

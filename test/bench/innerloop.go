@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/paws360/pawskind/internal/dev/jvm"
+	"github.com/paws360/pawskind/internal/command/dev/jvm"
 	"github.com/paws360/pawskind/test/devloop"
 )
 

@@ -21,11 +21,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/paws360/pawskind/config"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/logs"
-	"github.com/paws360/pawskind/internal/logs/collect"
-	"github.com/paws360/pawskind/internal/logs/search"
+	"github.com/paws360/pawskind/internal/agent/logs/collect"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/stack/logs"
+	"github.com/paws360/pawskind/internal/stack/logs/search"
 )
 
 const searchAddress = "127.0.0.1:29428"
@@ -112,7 +112,7 @@ func (b *bench) logsOf(engine string, size int) error {
 
 // searchArguments returns the arguments of the manifest, with another folder and address.
 func searchArguments(data string) ([]string, error) {
-	objects, err := install.Decode(config.LogSearch())
+	objects, err := kube.Decode(config.LogSearch())
 	if err != nil {
 		return nil, err
 	}

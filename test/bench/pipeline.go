@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/tree"
-	"github.com/paws360/pawskind/internal/ci/workflow"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/command/ci/workflow"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 // sampleJobs are run by hand, by pawskind and by act. They have only run steps, because act
 // downloads every action except checkout.
 var sampleJobs = []struct{ id, needs, command string }{
-	{"vet", "", "go vet ./internal/ci/..."},
+	{"vet", "", "go vet ./internal/command/ci/..."},
 	{"build", "vet", "go build -trimpath -o bin/ ./cmd/pawskind"},
 	{"frontend", "", "cd test/apps/frontend && npm ci --no-audit --no-fund --prefer-offline && npm run typecheck"},
 	{"last", "[build, frontend]", "echo done"},

@@ -16,9 +16,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/fault/inject"
-	"github.com/paws360/pawskind/internal/podnet"
-	"github.com/paws360/pawskind/internal/usage"
+	"github.com/paws360/pawskind/internal/agent/faults/inject"
+	"github.com/paws360/pawskind/internal/agent/network/podnet"
+	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
 const (

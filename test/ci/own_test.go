@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/cache"
-	"github.com/paws360/pawskind/internal/ci/workflow"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/cache"
+	"github.com/paws360/pawskind/internal/command/ci/workflow"
 )
 
 // The project's own pipeline must have the required stages in order, and each job must declare the

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/host/cluster"
 )
 
 // writes inserts numbers through the Service of the leader, and prints each that was acknowledged.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const web = "../../internal/dashboard/web"
+const web = "../../internal/command/dashboard/web"
 
 // packages installs the npm packages of the page, if they are missing, and returns their folder.
 func packages(t *testing.T) string {
@@ -48,6 +48,12 @@ func TestPage_BuildIsReproducible(t *testing.T) {
 		require.NoError(t, err)
 		have, err := os.ReadFile(filepath.Join(from, "dist", file.Name()))
 		require.NoError(t, err)
-		require.Equal(t, string(want), string(have), "%s: run npm --prefix internal/dashboard/web run build", file.Name())
+		require.Equal(
+			t,
+			string(want),
+			string(have),
+			"%s: run npm --prefix internal/command/dashboard/web run build",
+			file.Name(),
+		)
 	}
 }

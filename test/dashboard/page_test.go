@@ -14,11 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/dashboard"
-	"github.com/paws360/pawskind/internal/dashboard/dashboardtest"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/local/workspace"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/dashboard"
+	"github.com/paws360/pawskind/internal/command/dashboard/dashboardtest"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 // busy is how long a machine may take that runs other tests meanwhile. Otherwise it takes a fraction of a second.
@@ -37,7 +37,7 @@ func serve(t *testing.T, env *v1alpha1.PawsEnvironment) (*dashboardtest.Cluster,
 			config, err := project.Load(folder, nil, map[string]string{"namespace": dashboardtest.Namespace})
 			return &workspace.Workspace{Config: config, Notify: t.Logf, Detail: t.Logf}, err
 		},
-		Dial: func(context.Context, *workspace.Workspace) (*install.Client, error) { return client, nil },
+		Dial: func(context.Context, *workspace.Workspace) (*kube.Client, error) { return client, nil },
 	}, 0)
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(t.Context())

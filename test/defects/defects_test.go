@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/drill/appverdict"
+	"github.com/paws360/pawskind/internal/command/drill/appverdict"
 )
 
 // defect is a precaution that an app leaves out, with the fault that shows it and the finding that is right.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/drill/appverdict"
+	"github.com/paws360/pawskind/internal/command/drill/appverdict"
 	"github.com/paws360/pawskind/test/devloop"
 )
 

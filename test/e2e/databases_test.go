@@ -17,8 +17,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/patroni"
-	"github.com/paws360/pawskind/internal/patroni/saslprep"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/internal/stack/patroni/saslprep"
 )
 
 // PostgreSQL can only lower some settings if the leader restarts first. A larger volume is no obstacle for that. The

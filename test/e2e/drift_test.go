@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/parity"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // differences returns the facts that differ from staging and matter.

@@ -17,7 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/drill"
+	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
 // runDrill runs a scenario and returns its result. It checks that no write to PostgreSQL and etcd

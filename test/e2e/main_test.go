@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/test/apps"
 	"github.com/paws360/pawskind/test/rights"
 )

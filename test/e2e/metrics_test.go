@@ -13,8 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/metrics"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/metrics"
 )
 
 // NFR-OBS-003: all services have metrics, and each ready chart shows something.

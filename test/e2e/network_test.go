@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/host/cluster"
 )
 
 const allPorts = `

@@ -12,16 +12,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/ci"
-	"github.com/paws360/pawskind/internal/ci/services"
-	"github.com/paws360/pawskind/internal/ci/services/servicestest"
-	"github.com/paws360/pawskind/internal/ci/tree"
-	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/services"
+	"github.com/paws360/pawskind/internal/command/ci/services/servicestest"
+	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/noregistry"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/noregistry"
-	"github.com/paws360/pawskind/internal/pki"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/pki"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // Jobs of a pipeline use the running stack as services. Each gets its own database and keys, which

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	rbacv1 "k8s.io/api/rbac/v1"
 
-	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/test/rights"
 )
 

@@ -15,9 +15,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/drill"
+	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/secrets"
+	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
 func secretsNow(t *testing.T) map[string]string {

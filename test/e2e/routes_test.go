@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/datadir"
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/images"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images"
 )
 
 // madeByHand is a Compose project with Patroni and Sentinel. Its arguments are an image with psql, one with redis-cli,

@@ -15,10 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/local/engine"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/test/security/attackrun"
 )
 

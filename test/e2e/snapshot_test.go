@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/local/cluster"
+	"github.com/paws360/pawskind/internal/host/cluster"
 )
 
 // NFR-MAINT-002: a snapshot has all databases as they were at one instant, while clients wrote. Restoring it keeps the

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/cli"
-	"github.com/paws360/pawskind/internal/traces"
+	"github.com/paws360/pawskind/internal/stack/traces"
 )
 
 // traced requests a page with an X-Trace-ID and returns its trace.

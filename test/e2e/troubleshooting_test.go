@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/nodeimage"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 )
 
 // These tests cause symptoms of docs/troubleshooting.md on the running stack, and apply the documented fixes.

@@ -11,17 +11,17 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/migrate"
+	"github.com/paws360/pawskind/internal/command/db/flyway"
 )
 
 // prepared is a new database, with one file for each text.
 type prepared struct {
-	*migrate.Database
+	*flyway.Database
 	conn  *pgx.Conn
-	files []migrate.File
+	files []flyway.File
 }
 
-func prepare(t *testing.T, server string, settings migrate.Settings, texts ...string) prepared {
+func prepare(t *testing.T, server string, settings flyway.Settings, texts ...string) prepared {
 	t.Helper()
 	folder := t.TempDir()
 	for i, text := range texts {
@@ -32,22 +32,22 @@ func prepare(t *testing.T, server string, settings migrate.Settings, texts ...st
 	execute(t, admin, "CREATE DATABASE shop")
 	p := prepared{conn: connect(t, server, "shop")}
 	var err error
-	p.files, err = migrate.Read(folder)
+	p.files, err = flyway.Read(folder)
 	require.NoError(t, err)
-	p.Database, err = migrate.Open(t.Context(), p.conn, settings)
+	p.Database, err = flyway.Open(t.Context(), p.conn, settings)
 	require.NoError(t, err)
 	return p
 }
 
 func (p prepared) apply(t *testing.T) error {
-	return p.Apply(t.Context(), p.files, false, func(migrate.File, time.Duration) {})
+	return p.Apply(t.Context(), p.files, false, func(flyway.File, time.Duration) {})
 }
 
 const deferredKey = "CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1);" +
 	"CREATE TABLE c (id int REFERENCES p DEFERRABLE INITIALLY DEFERRED)"
 
 func TestTry_EndsAsApplyDoes(t *testing.T) {
-	server, usual := startPostgres(t), migrate.SettingsOf(nil)
+	server, usual := startPostgres(t), flyway.SettingsOf(nil)
 	for _, texts := range [][]string{
 		{"CREATE FUNCTION one() RETURNS int BEGIN ATOMIC SELECT 1; END;", "CREATE TABLE t (a int DEFAULT one())"},
 		{"CREATE TYPE m AS ENUM ('a'); CREATE TABLE t (m m)", "ALTER TYPE m ADD VALUE 'b'", "INSERT INTO t VALUES ('b')"},
@@ -80,7 +80,7 @@ func TestTry_EndsAsApplyDoes(t *testing.T) {
 }
 
 func TestApply_LooksUpWhatAFailureLeaves(t *testing.T) {
-	server, usual := startPostgres(t), migrate.SettingsOf(nil)
+	server, usual := startPostgres(t), flyway.SettingsOf(nil)
 	for text, want := range map[string]string{
 		"DROP TABLE t; SELECT wrong":                    "",
 		"DROP TABLE t; COMMIT; BEGIN; SELECT wrong":     "what it did before its own COMMIT stays",
@@ -89,16 +89,16 @@ func TestApply_LooksUpWhatAFailureLeaves(t *testing.T) {
 		"SELECT pg_terminate_backend(pg_backend_pid())": "the connection has ended, so it is not known what stays",
 	} {
 		err := prepare(t, server, usual, "CREATE TABLE t (a int); INSERT INTO t VALUES (1), (1)", text).apply(t)
-		var failure *migrate.Failure
+		var failure *flyway.Failure
 		require.ErrorAs(t, err, &failure)
 		require.Equal(t, want, failure.Left, text)
 	}
 
 	for lock, hangs := range map[string]bool{"true": true, "false": false} {
-		settings := migrate.SettingsOf(map[string]string{"postgresql.transactional-lock": lock})
+		settings := flyway.SettingsOf(map[string]string{"postgresql.transactional-lock": lock})
 		settings.OwnFlyway = true
 		err := prepare(t, server, settings, "CREATE TABLE t (a int)", "CREATE INDEX CONCURRENTLY ON t (a)").apply(t)
-		require.Equal(t, hangs, errors.Is(err, migrate.ErrHangs))
+		require.Equal(t, hangs, errors.Is(err, flyway.ErrHangs))
 	}
 
 	p := prepare(t, server, usual, "SELECT pg_advisory_xact_lock(1)")

@@ -16,13 +16,13 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/dev/migrations"
-	"github.com/paws360/pawskind/internal/migrate"
+	"github.com/paws360/pawskind/internal/command/db/flyway"
+	"github.com/paws360/pawskind/internal/command/db/migrations"
 )
 
 func TestMigrationsAreThoseOfFlyway(t *testing.T) {
 	server := startPostgres(t)
-	flyway := startFlyway(t)
+	realFlyway := startFlyway(t)
 	admin := connect(t, server, "postgres")
 	defer func() { _ = admin.Close(context.Background()) }()
 	random := rand.New(rand.NewPCG(1, 2))
@@ -37,7 +37,7 @@ func TestMigrationsAreThoseOfFlyway(t *testing.T) {
 		for round := range 3 {
 			change(t, random, folder)
 			before := state(t, server, pair[1])
-			wanted := flyway(folder, "jdbc:postgresql://"+server+"/"+pair[0], schema)
+			wanted := realFlyway(folder, "jdbc:postgresql://"+server+"/"+pair[0], schema)
 			found := apply(t, server, pair[1], folder, schema)
 			context := fmt.Sprintf("folder %d, round %d: %s\nFlyway: %s\npawskind: %v",
 				n, round, describe(t, folder), wanted, found)
@@ -45,7 +45,7 @@ func TestMigrationsAreThoseOfFlyway(t *testing.T) {
 				break // Flyway compares neighbours only, and a baseline can be between them
 			}
 			require.Equal(t, strings.HasPrefix(wanted, "ok"), found == nil, context)
-			if errors.Is(found, migrate.ErrUnsupported) || errors.Is(found, migrate.ErrMixed) {
+			if errors.Is(found, flyway.ErrUnsupported) || errors.Is(found, flyway.ErrMixed) {
 				require.Equal(t, before, state(t, server, pair[1]), "refused before anything is changed: %s", context)
 				break // Flyway applies what comes before such a file
 			}
@@ -107,21 +107,21 @@ func apply(t *testing.T, server, database, folder, schema string) error {
 	if schema != "" {
 		properties["schemas"] = schema
 	}
-	settings := migrate.SettingsOf(properties)
-	files, err := migrate.Read(folder)
+	settings := flyway.SettingsOf(properties)
+	files, err := flyway.Read(folder)
 	if err != nil {
 		return err
 	}
 	conn := connect(t, server, database)
 	defer func() { _ = conn.Close(context.Background()) }()
-	history, err := migrate.Open(t.Context(), conn, settings)
+	history, err := flyway.Open(t.Context(), conn, settings)
 	require.NoError(t, err)
 	entries, err := history.Plan(t.Context(), files)
 	require.NoError(t, err)
 	if err := (&migrations.Migrations{Settings: settings}).Check(entries, false); err != nil {
 		return err
 	}
-	return history.Apply(t.Context(), files, false, func(migrate.File, time.Duration) {})
+	return history.Apply(t.Context(), files, false, func(flyway.File, time.Duration) {})
 }
 
 // state returns the tables of a database and the rows of its history.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/noregistry"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/noregistry"
 )
 
 // layOut stores the system images without unpacking them, and gives the node Kubernetes' binaries as files.

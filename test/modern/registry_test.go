@@ -23,9 +23,9 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/local/bake"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/noregistry"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/bake"
+	"github.com/paws360/pawskind/internal/host/noregistry"
 )
 
 // registry is the address of the machine's registry, which is also its mirror of Docker Hub. Nodes cannot reach it.

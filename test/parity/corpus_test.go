@@ -15,11 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/parity/environment"
-	"github.com/paws360/pawskind/internal/parity/sources"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/command/diff/sources"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/stack/parity/environment"
 )
 
 // expectation is the content of expect.yaml.
@@ -41,12 +41,12 @@ func here(t *testing.T) *parity.Facts {
 		{Name: "backend", Port: 8080, Env: map[string]string{"TZ": "UTC", "SPRING_JPA_HIBERNATE_DDL_AUTO": "validate"}},
 		{Name: "frontend", Port: 3000},
 	}}
-	env, err := install.Environment(&project.Config{Namespace: "paws360", Profile: project.ProfileFull, Stack: &stack})
+	env, err := kube.Environment(&project.Config{Namespace: "paws360", Profile: project.ProfileFull, Stack: &stack})
 	require.NoError(t, err)
-	env, err = install.WithDefaults(env)
+	env, err = kube.WithDefaults(env)
 	require.NoError(t, err)
 	facts := environment.Declared(env)
-	install.AddVariables(&facts, stack)
+	kube.AddVariables(&facts, stack)
 	facts.Set(parity.Fact{Key: "postgres.version", Value: "17.6"})
 	facts.Set(parity.Fact{Key: "redis.version", Value: "8.0.2"})
 	facts.Set(parity.Fact{Key: "etcd.version", Value: "3.5.16"})

@@ -35,7 +35,7 @@ func requirements(t *testing.T, file string) map[string]string {
 // Go compiles a package again for each version of its dependencies. With different versions per
 // module, the first start compiled half as much again.
 func TestModules_ShareTheirVersions(t *testing.T) {
-	files, err := filepath.Glob("../../internal/noregistry/node/modules/*/go.mod")
+	files, err := filepath.Glob("../../internal/host/noregistry/node/modules/*/go.mod")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	versions, where := map[string]string{}, map[string]string{}

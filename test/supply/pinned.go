@@ -22,8 +22,8 @@ var suites = []string{
 	"debian:trixie-slim", "debian:bookworm-slim", "debian:forky-slim", "debian:${SUITE}-slim", "scratch",
 }
 
-// builderImages start the names of images that pawskind builds from internal/noregistry/bases, or replaces by one of
-// the user's version.
+// builderImages start the names of images that pawskind builds from internal/host/noregistry/bases, or replaces by one
+// of the user's version.
 const builderImages = "pawskind.invalid/"
 
 // Unpinned returns the downloads in a file that have no fixed version. The file's name determines

@@ -19,7 +19,7 @@ func TestEverythingIsPinned(t *testing.T) {
 	checked := map[string]int{}
 	for _, name := range strings.Split(strings.TrimRight(string(out), "\x00"), "\x00") {
 		// These files are examples of users' projects.
-		if strings.HasPrefix(name, "internal/ci/test/corpus/") || strings.HasPrefix(name, "test/parity/corpus/") ||
+		if strings.HasPrefix(name, "internal/command/ci/test/corpus/") || strings.HasPrefix(name, "test/parity/corpus/") ||
 			strings.HasPrefix(name, "test/projects/") || strings.HasPrefix(name, "examples/") ||
 			strings.Contains(name, "testdata/") {
 			continue

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/progress"
 )
 
 // Two builds of the same sources have the same tag and the same files, except those with a known

@@ -15,9 +15,9 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pki"
-	"github.com/paws360/pawskind/internal/secrets"
+	"github.com/paws360/pawskind/internal/stack/pki"
 )
 
 // releases are the commits that users had.

@@ -6,7 +6,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // Members logs the members whose status has changed. The dashboard finds there how the environment was at any moment.

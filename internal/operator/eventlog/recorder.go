@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/paws360/pawskind/internal/logs"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // Recorder records events in the API and in the log.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/health"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 func TestJudge(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 const unprotected = "every pod can reach every port, and only TLS and passwords protect them"

@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 func (o *Observer) probeApps(ctx context.Context, env *v1alpha1.PawsEnvironment) ([]health.Component, error) {

@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/patroni"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/internal/stack/redis"
 )
 
 // judgeFailover reports whether a standby would take over if a leader failed now. Databases with a single member by

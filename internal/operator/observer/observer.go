@@ -17,16 +17,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/app"
-	"github.com/paws360/pawskind/internal/etcd"
-	"github.com/paws360/pawskind/internal/health"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/operator/isolation"
-	"github.com/paws360/pawskind/internal/operator/rotation"
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/patroni"
-	"github.com/paws360/pawskind/internal/pods"
-	"github.com/paws360/pawskind/internal/redis"
+	"github.com/paws360/pawskind/internal/stack/app"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/internal/stack/pods"
+	"github.com/paws360/pawskind/internal/stack/redis"
+	"github.com/paws360/pawskind/internal/stack/rotation"
 )
 
 // MemberTimeout limits the probe of one member. It is well below the 5 s of addendum §5, so that the condition Ready

@@ -10,9 +10,9 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/parity"
-	"github.com/paws360/pawskind/internal/parity/environment"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/stack/parity/environment"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // parityInterval is how often the facts of a running environment are read. A setting that was changed by hand is seen

@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/health"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 func TestExplainUnplaced_NamesTheReasonOfTheScheduler(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/etcd"
-	"github.com/paws360/pawskind/internal/health"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // How often members are probed, from the start of one probe to the start of the next. The longest delay until a

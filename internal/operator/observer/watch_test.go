@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/etcd"
-	"github.com/paws360/pawskind/internal/health"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/stack/etcd"
+	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // Only changes that the reconciler reacts to may trigger it, not every new number.

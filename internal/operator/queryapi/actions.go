@@ -11,7 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/patroni"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // actionTimeout limits the wait for Patroni's answer, which comes when the action is complete. Patroni finishes an

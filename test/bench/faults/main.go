@@ -19,11 +19,11 @@ import (
 
 	"sigs.k8s.io/kind/pkg/log"
 
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/test/apps"
 	"github.com/paws360/pawskind/test/bench/machine"
 )
@@ -193,12 +193,12 @@ func (b *bench) clusterName() (string, error) {
 }
 
 // client returns a client for the cluster.
-func (b *bench) client() (*install.Client, error) {
+func (b *bench) client() (*kube.Client, error) {
 	config, err := cluster.New(b.engine, b.cluster, log.NoopLogger{}).RESTConfig()
 	if err != nil {
 		return nil, err
 	}
-	return install.NewClient(config)
+	return kube.NewClient(config)
 }
 
 // product drills pawskind's stack once with the command pawskind drill.

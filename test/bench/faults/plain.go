@@ -15,15 +15,15 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/drill"
-	"github.com/paws360/pawskind/internal/drill/clients"
-	"github.com/paws360/pawskind/internal/drill/runner"
-	"github.com/paws360/pawskind/internal/fault/inject"
-	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/local/install"
+	"github.com/paws360/pawskind/internal/agent/faults/inject"
+	"github.com/paws360/pawskind/internal/command/drill/runner"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/progress"
+	"github.com/paws360/pawskind/internal/stack/drill"
+	"github.com/paws360/pawskind/internal/toolbox/clients"
 )
 
 //go:embed plain.yaml
@@ -45,7 +45,7 @@ const (
 
 // plain is the stack from plain manifests, without an operator.
 type plain struct {
-	*install.Client
+	*kube.Client
 	engineName, node string
 	image            string
 	// manifests are the manifests of the stack with the same images as pawskind's stack.

@@ -11,9 +11,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/paws360/pawskind/internal/drill/runner"
+	"github.com/paws360/pawskind/internal/command/drill/runner"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/pods"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // patroniMember is a member in the response of Patroni's /cluster.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/drill"
+	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/test/bench/machine"
 )
 

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/paws360/pawskind/internal/local/gobuild"
-	"github.com/paws360/pawskind/internal/local/images"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/gobuild"
 )
 
 // callerRecipe is the Dockerfile of the image with the program of the callers.

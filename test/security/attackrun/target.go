@@ -11,12 +11,11 @@ import (
 	"k8s.io/client-go/kubernetes"
 	"sigs.k8s.io/kind/pkg/log"
 
-	"github.com/paws360/pawskind/internal/local/cluster"
-	"github.com/paws360/pawskind/internal/local/engine"
-	"github.com/paws360/pawskind/internal/local/images"
-	"github.com/paws360/pawskind/internal/local/install"
-	"github.com/paws360/pawskind/internal/progress"
-	"github.com/paws360/pawskind/internal/project"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/test/security/attack"
 )
 
@@ -40,11 +39,11 @@ func NewTarget(ctx context.Context, config *project.Config, used *engine.Engine)
 	if err != nil {
 		return Target{}, fmt.Errorf("find the cluster %s: %w", config.Name, err)
 	}
-	kube, err := kubernetes.NewForConfig(rest)
+	clientset, err := kubernetes.NewForConfig(rest)
 	if err != nil {
 		return Target{}, fmt.Errorf("connect to the cluster %s: %w", config.Name, err)
 	}
-	api, err := install.NewClient(rest)
+	api, err := kube.NewClient(rest)
 	if err != nil {
 		return Target{}, err
 	}
@@ -54,7 +53,7 @@ func NewTarget(ctx context.Context, config *project.Config, used *engine.Engine)
 	}
 	return Target{
 		RedisTLS: env.Spec.Redis.TLS,
-		Kube:     kube, Namespace: config.Namespace, Operator: install.OperatorNamespace,
+		Kube:     clientset, Namespace: config.Namespace, Operator: kube.OperatorNamespace,
 		Image: image, Member: "patroni-2", Host: published(config),
 	}, nil
 }

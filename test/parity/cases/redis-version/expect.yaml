@@ -1,5 +1,5 @@
 about: Old versions of Redis and etcd.
-documentation: "internal/parity/rules.yaml"
+documentation: "internal/stack/parity/rules.yaml"
 values:
   redis.version: "5.0"
   etcd.version: "3.3.1"

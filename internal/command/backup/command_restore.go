@@ -1,0 +1,139 @@
+package backup
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/command/snapshot"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Restored is a backup or a file that was restored.
+type Restored struct {
+	// From is the name of the backup or the file.
+	From string    `json:"from"`
+	Time time.Time `json:"time"`
+	// PostgresRows, EtcdKeys and RedisKeys count what was restored. They are missing if the backup has no such part.
+	PostgresRows *int64 `json:"postgresRows,omitempty"`
+	EtcdKeys     *int   `json:"etcdKeys,omitempty"`
+	RedisKeys    *int64 `json:"redisKeys,omitempty"`
+	// Kept is the snapshot with the data from before.
+	Kept    string  `json:"kept"`
+	Seconds float64 `json:"totalSeconds"`
+}
+
+// Restore puts back a backup, a snapshot or a dump of somebody else's database. Without a name, it takes the newest
+// backup or snapshot. For a snapshot it returns nil: that ends with a start, which shows its own result.
+func Restore(ctx context.Context, w *workspace.Workspace, user up.User, from string) (*Restored, error) {
+	saved, err := snapshot.Keeper{Workspace: w}.List()
+	if err != nil {
+		return nil, err
+	}
+	k := Keeper{Workspace: w}
+	backups, err := k.list()
+	if err != nil {
+		return nil, err
+	}
+	if from == "" {
+		backups = k.own(backups)
+	}
+	switch s, b := findSource(from, saved, backups); {
+	case s != "":
+		return nil, snapshot.Restore(ctx, w, user, s)
+	case b != "":
+		from = k.Store().Path(b)
+	case from == "":
+		return nil, problem.New(problem.BackupMissing, "there is no backup").Do("Run pawskind backup")
+	}
+	return restoreBackup(ctx, w, user, from)
+}
+
+// findSource returns the snapshot or the backup with a name, or else the newest one. Both are empty if there is none.
+func findSource(
+	name string, saved []snapshotstore.Snapshot, backups []backupformat.Manifest,
+) (snapshotName, backupName string) {
+	s := slices.IndexFunc(saved, func(s snapshotstore.Snapshot) bool { return s.Name == name || name == "" && s.Saved() })
+	b := slices.IndexFunc(backups, func(m backupformat.Manifest) bool { return m.Name == name || name == "" })
+	if s >= 0 && (b < 0 || name != "" || !backups[b].Time.After(saved[s].Time)) {
+		return saved[s].Name, ""
+	}
+	if b >= 0 {
+		return "", backups[b].Name
+	}
+	return "", ""
+}
+
+// restoreBackup replaces the data of the running databases by that of a backup's folder, or of another file.
+func restoreBackup(ctx context.Context, w *workspace.Workspace, user workspace.User, path string) (*Restored, error) {
+	if !user.CanAsk() { // to read a dump can take minutes
+		if err := user.ConfirmLoss("The present data will be replaced by that of " + path + ". Continue?"); err != nil {
+			return nil, err
+		}
+	}
+	if _, _, err := w.OwnEnvironment(ctx); err != nil {
+		return nil, err
+	}
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	if err := w.CheckRoom(ctx); err != nil {
+		return nil, err
+	}
+	b, _, err := progress.During(user, func(p *progress.Progress) (*Opened, error) {
+		return Keeper{Workspace: w, Progress: p}.Open(ctx, path)
+	})
+	if err != nil {
+		return nil, problem.OrInterrupted(ctx, err)
+	}
+	defer b.Close()
+	question := "The data of %s will be replaced by that of %s. The present data is kept as a snapshot. "
+	if b.Postgres != nil && !project.Within(Keeper{Workspace: w}.Store().Folder, absolute(path)) {
+		question += "Its SQL runs as PostgreSQL's superuser, who can also run programs in the leader's pod. "
+	}
+	question += "Continue?"
+	parts := strings.Join(Keeper{Workspace: w}.Parts(b.Manifest), ", ")
+	if err := user.ConfirmLoss(fmt.Sprintf(question, parts, b.Name)); err != nil {
+		return nil, err
+	}
+	kept, seconds, err := progress.During(user, func(p *progress.Progress) (string, error) {
+		return Keeper{Workspace: w, Progress: p}.Restore(ctx, b.Draft)
+	})
+	if err != nil {
+		return nil, err
+	}
+	result := restoreResult(b.Manifest)
+	result.Kept, result.Seconds = kept, seconds
+	return &result, nil
+}
+
+func absolute(path string) string {
+	path, _ = filepath.Abs(path) // without a working folder, it is empty
+	return path
+}
+
+func restoreResult(m backupformat.Manifest) Restored {
+	r := Restored{From: m.Name, Time: m.Time}
+	if m.Postgres != nil {
+		rows := m.Rows()
+		r.PostgresRows = &rows
+	}
+	if m.Etcd != nil {
+		r.EtcdKeys = &m.Etcd.Keys
+	}
+	if m.Redis != nil {
+		r.RedisKeys = &m.Redis.Keys
+	}
+	return r
+}

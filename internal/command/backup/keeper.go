@@ -1,0 +1,96 @@
+// Package backup makes backups of a project's databases, checks them, and restores them.
+package backup
+
+import (
+	"cmp"
+	"context"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/command/backup/scratch"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+)
+
+// Keeper keeps the backups of a project.
+type Keeper struct {
+	*workspace.Workspace
+	Progress *progress.Progress
+	// verifyVersion is the major version of PostgreSQL that reads a backup for a test, if it is not the environment's.
+	verifyVersion string
+}
+
+// Store returns the store of the project's backups.
+func (k Keeper) Store() backupformat.Store {
+	return backupformat.Store{Folder: k.Config.Backups()}
+}
+
+// list returns the backups, the newest first.
+func (k Keeper) list() ([]backupformat.Manifest, error) {
+	list, err := k.Store().List()
+	if err != nil {
+		return nil, problem.New(problem.FileFailed, "cannot read the backups").Because(err)
+	}
+	return list, nil
+}
+
+// own returns the backups that this cluster has made. Those of format 1 name none: they count if the project has the
+// data of no other cluster.
+func (k Keeper) own(list []backupformat.Manifest) []backupformat.Manifest {
+	entries, _ := os.ReadDir(k.Config.DataDir)
+	alone := !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		_, unmarked := os.Stat(filepath.Join(k.Config.DataDir, e.Name(), kube.DataMark))
+		return e.Name() != k.Config.Name && unmarked == nil
+	})
+	return slices.DeleteFunc(slices.Clone(list), func(m backupformat.Manifest) bool {
+		return m.Cluster != k.Config.Name && (m.Cluster != "" || !alone)
+	})
+}
+
+// image returns the image with a database's server that pawskind up runs. Another one of this name can be of another
+// checkout, and lack what the data needs.
+func (k Keeper) image(ctx context.Context, name string) (scratch.Image, error) {
+	e, err := k.Engine(ctx)
+	if err != nil {
+		return scratch.Image{}, err
+	}
+	if k.Config.Source == "" {
+		return scratch.Image{}, k.Config.NoSource()
+	}
+	builder := images.Builder{Engine: e, Root: k.Config.Source, Progress: k.Progress}
+	refs, err := builder.Ensure(ctx, []string{name}, false)
+	if err != nil {
+		return scratch.Image{}, problem.New(problem.ImageUnavailable, "cannot pull or build image %s", name).Because(err)
+	}
+	return scratch.Image{Engine: e, Ref: refs[name], Project: k.Config.Local()}, nil
+}
+
+// postgresImage returns the image with the environment's version of PostgreSQL.
+func (k Keeper) postgresImage(ctx context.Context) (scratch.Image, error) {
+	env, err := k.Desired(ctx)
+	if err != nil {
+		return scratch.Image{}, err
+	}
+	return k.image(ctx, kube.PostgresImage(env))
+}
+
+// newPostgres starts an empty server like the environment's, or of the version that is rehearsed.
+func (k Keeper) newPostgres(ctx context.Context) (*scratch.Postgres, error) {
+	env, err := k.Desired(ctx)
+	if err != nil {
+		return nil, err
+	}
+	env.Spec.Postgres.Version = cmp.Or(k.verifyVersion, env.Spec.Postgres.Version)
+	image, err := k.image(ctx, kube.PostgresImage(env))
+	if err != nil {
+		return nil, err
+	}
+	return scratch.NewPostgres(ctx, image, patroni.Locale(env.Spec.Postgres))
+}

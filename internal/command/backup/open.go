@@ -1,0 +1,77 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"os"
+	"strconv"
+
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Opened is a backup that can be restored.
+type Opened struct {
+	backupformat.Draft
+	// temporary is a folder that exists only for the restore.
+	temporary string
+}
+
+// Close deletes what was written to open the backup.
+func (o Opened) Close() {
+	if o.temporary != "" {
+		_ = confined.RemoveAll(o.temporary)
+	}
+}
+
+// Open checks the backup in a folder. A file is the dump of somebody else's database, which it turns into a backup.
+func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return nil, problem.New(problem.BackupMissing, "there is no backup, snapshot or file %s", path)
+	}
+	if !info.IsDir() || isDumpFolder(path) {
+		return k.openFile(ctx, path)
+	}
+	opened := &Opened{Draft: backupformat.Draft{Folder: path}}
+	opened.Manifest, err = backupformat.Read(path)
+	if err == nil {
+		err = opened.Check(path)
+	}
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, problem.New(problem.BackupMissing, "%s has no complete backup", project.Relative(path)).Because(err)
+	}
+	if err != nil {
+		return nil, problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
+	}
+	return opened, k.checkVersion(ctx, opened.PostgresVersion)
+}
+
+func (k Keeper) openFile(ctx context.Context, path string) (*Opened, error) {
+	folder, err := confined.MkdirTemp(k.Config.Local(), "restore-")
+	if err != nil {
+		return nil, problem.New(problem.FileFailed, "cannot create a folder in %s", k.Config.Local()).Because(err)
+	}
+	opened := &Opened{temporary: folder}
+	if opened.Draft, err = k.read(ctx, path, folder); err != nil {
+		opened.Close()
+		return nil, problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
+	}
+	return opened, nil
+}
+
+// checkVersion returns an error if a dump is of a newer PostgreSQL than the environment's, which could not read it.
+func (k Keeper) checkVersion(ctx context.Context, of string) error {
+	env, err := k.Desired(ctx)
+	if err != nil || of == "" {
+		return err
+	}
+	have, _ := strconv.Atoi(env.Spec.Postgres.Version)
+	if want, _ := strconv.Atoi(of); have != 0 && want > have {
+		return problem.New(problem.RestoreFailed, "the backup is of PostgreSQL %d, and the environment has %d", want, have).
+			Do("Restore it into an environment with spec: {postgres: {version: \"%d\"}} in pawskind.yaml", want)
+	}
+	return nil
+}

@@ -1,0 +1,68 @@
+package backup
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/redis/go-redis/v9"
+
+	"github.com/paws360/pawskind/internal/command/backup/pgtools"
+	"github.com/paws360/pawskind/internal/command/db/cache"
+	"github.com/paws360/pawskind/internal/command/db/databases"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+)
+
+// target is the running databases.
+type target struct {
+	postgres *postgres
+	redis    *redis.Client
+}
+
+// redisTimeout limits a request to the running Redis. One can have the largest values that Redis allows.
+const redisTimeout = 5 * time.Minute
+
+// connect connects to the leader of PostgreSQL and to the Redis master.
+func (k Keeper) connect(ctx context.Context) (t target, err error) {
+	_, env, err := k.OwnEnvironment(ctx)
+	if err != nil {
+		return t, err
+	}
+	db, err := databases.OfProject(ctx, k.Workspace)
+	if err != nil {
+		return t, err
+	}
+	admin, err := db.Admin(ctx)
+	if err != nil {
+		return t, err
+	}
+	_ = admin.Close(ctx)
+	e, err := k.Engine(ctx)
+	if err != nil {
+		return t, err
+	}
+	leader := cluster.Pod{Cluster: k.Config.Name, Namespace: k.Config.Namespace, Name: env.Status.Leader}
+	keys, err := cache.Connect(ctx, k.Workspace)
+	if err != nil {
+		return t, err
+	}
+	return target{redis: keys.WithTimeout(redisTimeout), postgres: k.restorer(pgtools.Server{
+		Socket: patroni.SocketDir,
+		Run: func(ctx context.Context, in io.Reader, out io.Writer, command ...string) error {
+			return e.Stream(ctx, in, out, leader.Exec([]string{"-i"}, command...)...)
+		},
+		Connect: func(ctx context.Context, database string) (*pgx.Conn, error) {
+			config := admin.Config()
+			config.Database = database
+			return pgx.ConnectConfig(ctx, config)
+		},
+	})}, nil
+}
+
+// restorer returns what restores the project's databases into a server.
+func (k Keeper) restorer(server pgtools.Server) *postgres {
+	user, database := k.DatabaseLogin()
+	return &postgres{Server: server, user: user, database: database}
+}

@@ -1,0 +1,81 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/command/snapshot"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// rehearsal is the name of a backup that exists only for a rehearsal. It is not listed.
+const rehearsal = ".rehearsal"
+
+// Rehearse makes a backup of the running databases and restores it into a server of another major version of
+// PostgreSQL. It returns how many rows that server has read.
+func (k Keeper) Rehearse(ctx context.Context, copier snapshotstore.Copier, version string) (rows int64, err error) {
+	k.verifyVersion = version
+	m, _, err := k.save(ctx, copier, Order{Name: rehearsal, Verify: true})
+	if err == nil && len(m.Closed) > 0 {
+		err = problem.New(problem.BackupDiffers, "these databases allow no connections, so they would be lost: %s",
+			strings.Join(m.Closed, ", ")).Do("Drop them, or run ALTER DATABASE NAME ALLOW_CONNECTIONS true")
+	}
+	return m.Rows(), errors.Join(err, confined.RemoveAll(k.Store().Path(rehearsal)))
+}
+
+// Leave prepares a start with another major version of PostgreSQL. It stops the cluster, saves all data as a backup and
+// a snapshot of this name, and deletes the cluster with the data of PostgreSQL and etcd. All other data stays.
+func (k Keeper) Leave(ctx context.Context, name, version string) error {
+	c, nodes, err := k.OwnCluster(ctx)
+	if err != nil {
+		return err
+	}
+	k.Progress.Show(1, "Stopping the databases")
+	if err := c.Stop(ctx, nodes); err != nil {
+		return err
+	}
+	copier, err := snapshot.Keeper{Workspace: k.Workspace}.Copier(ctx)
+	if err != nil {
+		return err
+	}
+	if _, _, err := k.save(ctx, copier, Order{Name: name, Snapshot: true}); err != nil {
+		return err
+	}
+	if err := c.Delete(ctx); err != nil {
+		return err
+	}
+	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)
+	for _, pattern := range []string{"data-patroni-*", "data-etcd-*"} {
+		found, listing := copier.Data.Glob(ctx, folder, pattern)
+		err = errors.Join(err, listing)
+		for _, name := range found {
+			err = errors.Join(err, copier.Data.Delete(ctx, filepath.Join(folder, name)))
+		}
+	}
+	return errors.Join(err, kube.SetPostgres(k.Config.ClusterData(), k.Config.Namespace, version))
+}
+
+// Arrive restores what Leave has deleted.
+func (k Keeper) Arrive(ctx context.Context, name string) error {
+	folder := k.Store().Path(name)
+	m, err := backupformat.Read(folder)
+	if err != nil {
+		return err
+	}
+	m.Redis = nil // it has kept its data
+	made, err := k.Restore(ctx, backupformat.Draft{Manifest: m, Folder: folder})
+	if err != nil {
+		return err
+	}
+	// Only what the apps have made at their start.
+	if err := (snapshot.Keeper{Workspace: k.Workspace}).Remove(ctx, made); err != nil {
+		k.Notify("The snapshot %s can be deleted: %s", made, err)
+	}
+	return nil
+}

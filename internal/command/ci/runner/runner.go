@@ -1,0 +1,170 @@
+// Package runner runs one leg of a workflow on this machine, on the host or in a container, as GitHub's
+// runner does: without a terminal, with a clean environment, and without processes that outlive the leg.
+//
+// The types, from the outside to the inside:
+//
+//   - Runner has what all legs of a run share;
+//   - contexts gives expressions the results of earlier jobs;
+//   - leg runs the steps of one job in order, and decides after failures and cancellation;
+//   - machine is where its commands run, variables is their environment, journal what they report;
+//   - task is one step: a script or an action;
+//   - checkoutStep, setupStep, cacheStep, artifactStep and imageStep do what one kind of action does.
+package runner
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/schedule"
+	"github.com/paws360/pawskind/internal/command/ci/toolkit"
+	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Options configure a Runner.
+type Options struct {
+	// Repo is the root of the repository.
+	Repo string
+	// State is the folder for downloaded actions.
+	State string
+	// Runner is host or container. Image is for jobs that name none, if Runner is container.
+	Runner, Image string
+	// Engine is docker, podman, or empty for the one that works.
+	Engine string
+	RunID  string
+}
+
+// DefaultImage is the image for jobs in containers if neither the job nor Options names one.
+const DefaultImage = "ubuntu:24.04"
+
+// Runner runs legs. It implements schedule.Runner.
+type Runner struct {
+	options  Options
+	workRoot workRoot
+	actions  *actions
+	// deleting counts the folders that are being deleted in the background.
+	deleting sync.WaitGroup
+
+	mu       sync.Mutex
+	snapshot *tree.Snapshot
+	toolkit  *toolkit.Server
+}
+
+var _ schedule.Runner = (*Runner)(nil)
+
+// New returns a runner for one run. It copies no files before the first checkout, so that a run
+// with only cached results starts quickly.
+func New(o Options) (*Runner, error) {
+	where, err := newWorkRoot(o.Repo)
+	if err != nil {
+		return nil, problem.New(problem.FileFailed, "cannot create a folder for the run").Because(err)
+	}
+	return &Runner{options: o, workRoot: where, actions: &actions{folder: filepath.Join(o.State, "actions")}}, nil
+}
+
+// Close deletes the files of the run.
+func (r *Runner) Close() error {
+	if r.toolkit != nil {
+		_ = r.toolkit.Close() // errors have no effect after the last job
+	}
+	r.deleting.Wait()
+	if err := r.workRoot.release(); err != nil {
+		return fmt.Errorf("remove the run's checkouts: %w", err)
+	}
+	return nil
+}
+
+// discard moves a leg's folder away, so that its name can be used again, and deletes it in the background, because
+// deleting node_modules alone takes seconds.
+func (r *Runner) discard(folder string) {
+	gone, err := os.MkdirTemp(r.workRoot.folder, "gone-")
+	if err == nil {
+		err = os.Rename(folder, filepath.Join(gone, "job"))
+	}
+	if err != nil {
+		_ = tree.RemoveAll(folder) // Close tries again
+		return
+	}
+	r.deleting.Go(func() { _ = tree.RemoveAll(gone) }) // Close tries again
+}
+
+// files returns the repository's files at the time of the run's first checkout.
+func (r *Runner) files(ctx context.Context) (*tree.Snapshot, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.snapshot != nil {
+		return r.snapshot, nil
+	}
+	folder := filepath.Join(r.workRoot.folder, "snapshot")
+	s, err := tree.Take(ctx, r.options.Repo, folder)
+	if err != nil {
+		_ = tree.RemoveAll(folder) // the next leg tries again
+		return nil, err
+	}
+	r.snapshot = s
+	return s, nil
+}
+
+// connect returns the variables with which a job's JavaScript and container actions reach the run's artifacts and
+// caches. It starts their server on the first call. kept is called for each artifact that the job uploads.
+func (r *Runner) connect(in schedule.Inputs, kept func(artifact string)) (_ map[string]string, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.toolkit == nil {
+		folders := toolkit.Folders{Artifacts: in.ArtifactsDir, Cache: in.CacheDir, Uploads: r.workRoot.folder}
+		if r.toolkit, err = toolkit.Start(folders, r.options.RunID); err != nil {
+			return nil, err
+		}
+	}
+	env, token := r.toolkit.Job(kept)
+	in.Mask(token)
+	return env, nil
+}
+
+// ShouldRun evaluates the `if` of the job, after those of the jobs that called its workflow.
+func (r *Runner) ShouldRun(plan *ci.Plan, job ci.Job, needs map[string]ci.JobResult) (bool, string, error) {
+	c := contexts{plan: plan, results: needs, runID: r.options.RunID}
+	for _, l := range chain(job.Work.(*workflow.Leg)) {
+		env, err := c.job(l)
+		if err != nil {
+			return false, "", err
+		}
+		env.Status = c.status(l)
+		wanted, err := env.Condition(l.If)
+		switch {
+		case err != nil:
+			return false, "", fmt.Errorf("the condition of %s: %w", l.ID, err)
+		case wanted:
+		case l.If != "":
+			return false, "its condition is not met: " + l.If, nil
+		default:
+			return false, "a job that it needs " + pastTense[env.Status], nil
+		}
+	}
+	return true, "", nil
+}
+
+// Expand returns the legs of a job whose definition depends on results of its needs.
+func (r *Runner) Expand(plan *ci.Plan, job ci.Job, needs map[string]ci.JobResult) (*ci.Plan, error) {
+	l := job.Work.(*workflow.Leg)
+	env, err := contexts{plan: plan, results: needs, runID: r.options.RunID}.job(l)
+	if err != nil {
+		return nil, err
+	}
+	return l.Expand(env)
+}
+
+var pastTense = map[string]string{"failure": "failed", "cancelled": "was cancelled", "skipped": "was skipped"}
+
+// chain returns the legs that called this one, the outermost first, and the leg itself.
+func chain(l *workflow.Leg) []*workflow.Leg {
+	if l == nil {
+		return nil
+	}
+	return append(chain(l.Caller), l)
+}

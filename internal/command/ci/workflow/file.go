@@ -1,0 +1,137 @@
+package workflow
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+
+	"gopkg.in/yaml.v3"
+
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/expression"
+)
+
+// file is a workflow whose jobs are added to the plan: that of the plan, or one that a job calls.
+type file struct {
+	*Source
+	repo    string
+	options Options
+	plan    *ci.Plan
+	github  map[string]any
+	// known are the contexts needs and inputs. Before the run, they can be or contain Later.
+	known map[string]any
+	// caller is the job that calls the workflow, or nil. prefix is put before the keys of the jobs.
+	caller *ci.Job
+	prefix string
+	// depth is how many workflows call each other to reach this one.
+	depth int
+	// allowed are the permissions of the caller, or nil if they are not known.
+	allowed *yaml.Node
+	// legs has the legs of the jobs that were read already.
+	legs map[string][]ci.Job
+}
+
+// read returns the legs of all jobs in the order of the file. A need can come later there than the job that needs it.
+func (f *file) read() (all []ci.Job, err error) {
+	f.legs = map[string][]ci.Job{}
+	order, _ := inOrder(f.Source)
+	for _, id := range order {
+		if f.legs[id], err = f.job(id); err != nil {
+			return nil, err
+		}
+	}
+	for id := range pairs(child(f.root, "jobs")) {
+		all = append(all, f.legs[id]...)
+	}
+	return all, nil
+}
+
+// job returns the legs of a job, or those of the workflow that it calls. If they depend on results of other jobs, it
+// returns one leg, which Leg.Expand replaces during the run.
+func (f *file) job(id string) ([]ci.Job, error) {
+	legs, err := f.expand(id)
+	if !isLater(err) {
+		return legs, err
+	}
+	job := f.builder(id).base(combination{})
+	job.Later = "its definition depends on inputs or on results of other jobs"
+	return []ci.Job{job}, nil
+}
+
+func (f *file) builder(id string) *builder {
+	return &builder{file: f, node: f.node(id), id: id, env: f.env()}
+}
+
+// expand returns the legs of a job. It fails with ErrLater if they depend on results of other jobs.
+func (f *file) expand(id string) (all []ci.Job, err error) {
+	b := f.builder(id)
+	strategy := child(b.node, "strategy")
+	if b.strategy, _ = b.evaluate(b.env, strategy, "the strategy of "+id).(map[string]any); b.err != nil {
+		return nil, b.err
+	}
+	legs, err := combinations(b.strategy["matrix"], child(strategy, "matrix"))
+	if err != nil {
+		return nil, f.invalid(keyLine(strategy, "matrix"), "the matrix of %s: %s", id, err)
+	}
+	for i, c := range legs {
+		jobs := []ci.Job{b.leg(c, i, len(legs))}
+		if b.err == nil && child(b.node, "uses") != nil && jobs[0].NotHere == "" {
+			jobs, b.err = b.call(jobs[0])
+		}
+		if b.err != nil {
+			return nil, b.err
+		}
+		all = append(all, jobs...)
+	}
+	return all, nil
+}
+
+// evaluate returns the value of a node. If it has none, evaluate records why. A value that is only not known yet can be
+// evaluated during the run.
+func (b *builder) evaluate(env *expression.Env, node *yaml.Node, what string) any {
+	value, err := env.Node(node)
+	b.failed(node, what, err)
+	return value
+}
+
+// failed records the first error of the values of a job.
+func (b *builder) failed(node *yaml.Node, what string, err error) {
+	switch {
+	case err == nil || b.err != nil:
+	case isLater(err):
+		b.err = fmt.Errorf("%s: %w", what, err)
+	default:
+		b.err = b.invalid(faulty(node, b.file.env()), "%s: %s", what, err)
+	}
+}
+
+func isLater(err error) bool { return errors.Is(err, expression.ErrLater) }
+
+// faulty returns the line of the first scalar in a value that cannot be evaluated.
+func faulty(node *yaml.Node, env *expression.Env) int {
+	for _, one := range node.Content {
+		if _, err := env.Node(one); err != nil && !isLater(err) {
+			return faulty(one, env)
+		}
+	}
+	return node.Line
+}
+
+// env returns the contexts that the definition of a job can read.
+func (f *file) env() *expression.Env {
+	env := &expression.Env{Contexts: map[string]any{
+		"github": f.github, "vars": expression.Object(f.options.Variables), "strategy": nil, "matrix": nil,
+	}}
+	maps.Copy(env.Contexts, f.known)
+	return env
+}
+
+// concurrency returns the concurrency group of a workflow or a job, and whether a new run cancels the
+// active one.
+func (b *builder) concurrency() (group string, cancel bool) {
+	value := b.evaluate(b.env, child(b.node, "concurrency"), "concurrency")
+	if settings, is := value.(map[string]any); is {
+		return expression.String(settings["group"]), expression.Truthy(settings["cancel-in-progress"])
+	}
+	return expression.String(value), false
+}

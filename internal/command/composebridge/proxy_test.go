@@ -1,0 +1,27 @@
+package composebridge
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+func TestOwner_FindsAnotherContainerOfTheName(t *testing.T) {
+	p, names := Proxy{Cluster: "shop"}, []string{"db", "cache"}
+	const own = "/shop-databases db cache 5f1c\n"
+	container, _ := p.owner(own+"/shop-web-1 web shop-web-1\n/alone\n\n", names)
+	require.Empty(t, container)
+	container, name := p.owner(own+"/shop-db-1 shop-db-1 DB\n", names)
+	require.Equal(t, "shop-db-1", container)
+	require.Equal(t, "DB", name)
+}
+
+func TestPorts_HaveThoseOfAProxy(t *testing.T) {
+	stack := project.Stack{Postgres: &project.Database{}, Routes: []project.Route{{Ports: []project.RoutePort{
+		{Port: 5000, To: project.ToPostgresLeader}, {Port: 26379, To: project.ToSentinels},
+	}}}}
+	require.Equal(t, map[int]int32{5000: cluster.NodePortPostgres, 5432: cluster.NodePortPostgres}, Ports(stack))
+}

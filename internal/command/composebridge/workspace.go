@@ -1,0 +1,33 @@
+package composebridge
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/workspace"
+)
+
+// Leave removes the container in the networks of Docker Compose, which could not delete them otherwise.
+func Leave(ctx context.Context, w *workspace.Workspace) error {
+	e, err := w.Engine(ctx)
+	if err != nil {
+		return err
+	}
+	return Proxy{Engine: e, Cluster: w.Config.Name}.Remove(ctx)
+}
+
+// Check returns an error if services stay in Docker Compose and cannot reach the databases.
+func Check(ctx context.Context, w *workspace.Workspace) error {
+	joined, err := w.Config.Joined()
+	if err != nil || joined == nil {
+		return err
+	}
+	if _, err := w.Desired(ctx); err != nil {
+		return err
+	}
+	e, err := w.Engine(ctx)
+	if err != nil {
+		return err
+	}
+	stack := w.Config.Stack
+	return Proxy{Engine: e, Cluster: w.Config.Name}.Check(ctx, stack.Networks, stack.DatabaseHosts())
+}

@@ -1,0 +1,77 @@
+// Package shell runs the databases' own clients in their pods.
+package shell
+
+import (
+	"context"
+	"os"
+	"os/exec"
+
+	"golang.org/x/term"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/command/db/databases"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+)
+
+// redisShell runs redis-cli with the password that the pod has.
+const redisShell = `REDISCLI_AUTH=$(cat "${SECRETS_DIR:-/run/secrets/paws360}/REDIS_PASSWORD")
+export REDISCLI_AUTH; tls=; [ -z "${TLS_DIR:-}" ] || tls="--tls --insecure"
+exec redis-cli --no-auth-warning --user ` + naming.RedisUser + ` $tls "$@"`
+
+// Psql returns psql on the PostgreSQL leader, as the project's user or as superuser.
+func Psql(ctx context.Context, w *workspace.Workspace, superuser bool, args []string) (*exec.Cmd, error) {
+	db, err := databases.OfProject(ctx, w)
+	if err != nil {
+		return nil, err
+	}
+	options := "PGOPTIONS=-c role=" + db.User
+	if superuser {
+		options = "PGOPTIONS="
+	}
+	command := append(
+		[]string{"env", options, "psql", "-h", patroni.SocketDir, "-U", patroni.Superuser, "-d", db.Name},
+		args...)
+	return inPod(ctx, w, func(env *v1alpha1.PawsEnvironment) string { return env.Status.Leader }, command)
+}
+
+// RedisCLI returns redis-cli on the Redis master, as the apps' user.
+func RedisCLI(ctx context.Context, w *workspace.Workspace, args []string) (*exec.Cmd, error) {
+	command := append([]string{"sh", "-c", redisShell, "redis-cli"}, args...)
+	return inPod(ctx, w, func(env *v1alpha1.PawsEnvironment) string { return env.Status.RedisMaster }, command)
+}
+
+// Etcdctl returns etcdctl on the first etcd member. Without arguments it shows all members.
+func Etcdctl(ctx context.Context, w *workspace.Workspace, args []string) (*exec.Cmd, error) {
+	if len(args) == 0 {
+		args = []string{"endpoint", "status", "--cluster", "--write-out", "table"}
+	}
+	first := func(*v1alpha1.PawsEnvironment) string { return naming.Member(naming.Etcd, 1) }
+	return inPod(ctx, w, first, append([]string{"etcdctl"}, args...))
+}
+
+// inPod returns a command in a pod of the project's environment. It uses this process' terminal, if there is one.
+func inPod(
+	ctx context.Context, w *workspace.Workspace, pod func(*v1alpha1.PawsEnvironment) string, command []string,
+) (*exec.Cmd, error) {
+	_, env, err := w.OwnEnvironment(ctx)
+	if err != nil {
+		return nil, err
+	}
+	target := cluster.Pod{Cluster: w.Config.Name, Namespace: env.Namespace, Name: pod(env)}
+	if target.Name == "" {
+		return nil, problem.New(problem.EnvironmentUnhealthy, "there is no leader at the moment")
+	}
+	e, err := w.Engine(ctx)
+	if err != nil {
+		return nil, err
+	}
+	flag := "-i"
+	if term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
+		flag = "-it"
+	}
+	return exec.CommandContext(ctx, e.Kind, target.Exec([]string{flag}, command...)...), nil
+}

@@ -1,0 +1,34 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/command/dev"
+)
+
+// prepare returns the command for the sources of an app, and starts what keeps it up to date.
+func (s *Session) prepare(ctx context.Context, app App, place *dev.Place) ([]string, error) {
+	if app.kind == dev.KindJava {
+		return s.prepareJava(ctx, app, place)
+	}
+	if _, err := os.Stat(filepath.Join(app.Path, "node_modules")); errors.Is(err, os.ErrNotExist) {
+		s.say(app.Name, "Installing packages")
+		install := "install"
+		if _, err := os.Stat(filepath.Join(app.Path, "package-lock.json")); err == nil {
+			install = "ci"
+		}
+		// By default, npm waits five minutes for a connection that has stalled.
+		command := exec.CommandContext(ctx, "npm", install, "--no-audit", "--no-fund", "--prefer-offline",
+			"--fetch-timeout=20000", "--fetch-retries=5")
+		command.Dir = app.Path
+		if out, err := command.CombinedOutput(); err != nil {
+			return nil, errors.New("npm " + install + ": " + strings.TrimSpace(string(out)))
+		}
+	}
+	return dev.NodeCommand(app.Path)
+}

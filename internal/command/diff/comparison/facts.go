@@ -1,0 +1,99 @@
+package comparison
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/drill"
+	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/stack/parity/environment"
+)
+
+// OwnFacts returns the facts of the environment: of the running one, or without it those of the project's files.
+func OwnFacts(ctx context.Context, w *workspace.Workspace, mode string) (*parity.Facts, string, error) {
+	var facts *parity.Facts
+	var err error
+	running := false
+	if mode != ModeStructural { // which needs no engine
+		running, _ = w.IsRunning(ctx)
+	}
+	if running {
+		client, clientErr := w.Client(ctx)
+		if clientErr != nil {
+			return nil, "", clientErr
+		}
+		name, nameErr := w.EnvironmentName()
+		if nameErr != nil {
+			return nil, "", nameErr
+		}
+		mode = ModeRuntime
+		facts, err = client.ParityFacts(ctx, w.Config.Namespace, name)
+	} else {
+		if mode == ModeRuntime || mode == ModeSemantic {
+			return nil, "", problem.New(problem.ClusterStopped, "the mode %s needs the running environment", mode)
+		}
+		mode = ModeStructural
+		facts, err = declaredFacts(ctx, w)
+	}
+	if err != nil {
+		return nil, "", err
+	}
+	if err := addVariables(ctx, w, facts); err != nil {
+		return nil, "", err
+	}
+	facts.Behaviour = measured(w.Config)
+	return facts, mode, nil
+}
+
+func declaredFacts(ctx context.Context, w *workspace.Workspace) (*parity.Facts, error) {
+	env, err := w.Desired(ctx)
+	if err != nil {
+		return nil, err
+	}
+	full, err := kube.WithDefaults(env)
+	if err != nil {
+		return nil, err
+	}
+	facts := environment.Declared(full)
+	return &facts, nil
+}
+
+// addVariables adds the variables of the project's apps, which the cluster has only in Secrets, and the project's
+// secrets, to find those that are also the target's.
+func addVariables(ctx context.Context, w *workspace.Workspace, facts *parity.Facts) error {
+	values, err := secrets.Read(w.Config.SecretsFile())
+	if err != nil {
+		return err
+	}
+	for name, value := range values {
+		facts.AddSecret(name, value)
+	}
+	if _, err := w.Desired(ctx); err != nil { // reads the project's files
+		return err
+	}
+	kube.AddVariables(facts, *w.Config.Stack)
+	return nil
+}
+
+// measured returns what the drills of this project have measured, from their reports.
+func measured(config *project.Config) map[string][]float64 {
+	samples := map[string][]float64{}
+	files, _ := confined.Glob(config.Local(), "drills", "*.json")
+	for _, file := range files {
+		var result drill.Result
+		content, err := confined.ReadFile(file)
+		if err != nil || json.Unmarshal(content, &result) != nil {
+			continue
+		}
+		for name, values := range drill.Samples(result) {
+			samples[name] = append(samples[name], values...)
+		}
+	}
+	return samples
+}

@@ -1,0 +1,40 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/stack/parity"
+)
+
+// Lock is the description of an environment for a lock file. It has no secrets.
+type Lock struct {
+	Name    string
+	Content []byte
+	// Facts is the number of facts in it.
+	Facts int
+	// Unread are the parts of the source that could not be read.
+	Unread []parity.Unread
+}
+
+// NewLock describes a path or the context of a cluster, or without a source the project's environment. A name replaces
+// the one that the source has.
+func NewLock(ctx context.Context, w *workspace.Workspace, source, name string) (Lock, error) {
+	rules, err := ReadRules(w.Config)
+	if err != nil {
+		return Lock{}, err
+	}
+	facts := &parity.Facts{}
+	if source == "" {
+		facts, _, err = OwnFacts(ctx, w, "")
+	} else {
+		*facts, _, err = ReadTarget(ctx, w.Config, source, rules)
+	}
+	if err != nil {
+		return Lock{}, err
+	}
+	facts.Name = cmp.Or(name, facts.Name)
+	content, err := facts.Lock(rules)
+	return Lock{facts.Name, content, len(rules.Known(facts.Facts)), facts.Unread}, err
+}

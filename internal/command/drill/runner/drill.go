@@ -1,0 +1,89 @@
+package runner
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/paws360/pawskind/internal/command/drill/report"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/drill"
+)
+
+// Options control a drill.
+type Options struct {
+	Scenario string
+	Runs     int
+	Writers  int
+	// Folder is where the reports are written, as HTML, JSON and CSV.
+	Folder string
+}
+
+// User agrees to a drill, and sees each run once it is judged.
+type User interface {
+	workspace.User
+	ShowRun(run drill.JudgedRun)
+}
+
+// Outcome is a drill with at least one judged run.
+type Outcome struct {
+	Result drill.Result
+	// Files are the reports.
+	Files []string
+	// Failed is the error that ended the drill before its last run, or nil.
+	Failed error
+}
+
+// Drill runs a scenario on the environment of a project, and writes the reports. It returns nil if no run was judged.
+func Drill(ctx context.Context, w *workspace.Workspace, user User, o Options) (*Outcome, error) {
+	scenario, known := drill.FindScenario(o.Scenario)
+	if !known {
+		return nil, problem.New(problem.NoScenario, "there is no scenario %q", o.Scenario)
+	}
+	if err := w.FollowName(ctx); err != nil { // before the lock, which belongs to a project
+		return nil, err
+	}
+	// The results of two simultaneous drills would include each other's faults.
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	client, env, err := w.OwnEnvironment(ctx)
+	if err == nil {
+		err = w.CheckDatabasePorts(ctx, client)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if !user.Confirm(
+		fmt.Sprintf("This will run %d drills on %s/%s: %s. Continue?", o.Runs, env.Namespace, env.Name, scenario.Title),
+	) {
+		return nil, problem.New(problem.Interrupted, "nothing was done")
+	}
+	image, _, err := progress.During(user, func(p *progress.Progress) (string, error) {
+		return appimages.All{Workspace: w, Progress: p}.ProvideToolbox(ctx)
+	})
+	if err != nil {
+		return nil, err
+	}
+	result, _, failed := progress.During(user, func(p *progress.Progress) (drill.Result, error) {
+		project := Project{
+			Workspace: w, Progress: p, Client: client, Env: env, Image: image, Writers: o.Writers,
+		}
+		return project.Run(ctx, scenario, o.Runs, func(run drill.JudgedRun) {
+			p.Clear()
+			user.ShowRun(run)
+		})
+	})
+	if len(result.Runs) == 0 {
+		return nil, failed
+	}
+	files, err := report.Save(o.Folder, result)
+	if err != nil {
+		return nil, err
+	}
+	return &Outcome{result, files, failed}, nil
+}

@@ -1,0 +1,42 @@
+package pause
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/command/composebridge"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/workspace"
+)
+
+// Stop stops the cluster's nodes, and keeps containers and data. It returns the state of the cluster before, and the
+// seconds that it took. It does nothing if the cluster is absent or stopped.
+func Stop(ctx context.Context, w *workspace.Workspace, d progress.Display) (before string, seconds float64, err error) {
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return "", 0, err
+	}
+	defer unlock()
+	c, nodes, err := w.Cluster(ctx)
+	if err != nil {
+		return "", 0, err
+	}
+	if before = cluster.StateOf(nodes); before == cluster.Absent || before == cluster.Stopped {
+		return before, 0, nil
+	}
+	if err := w.CheckOwner(ctx, c, nodes); err != nil {
+		return "", 0, err
+	}
+	if err := composebridge.Leave(ctx, w); err != nil {
+		return "", 0, err
+	}
+	p := d.Progress()
+	p.Show(10, "Stopping the databases and the cluster's nodes")
+	err = c.Stop(ctx, nodes)
+	_, seconds = p.Finish()
+	if err != nil {
+		return "", 0, err
+	}
+	w.Config.ForgetPause()
+	return before, seconds, nil
+}

@@ -1,0 +1,56 @@
+package snapshot
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// OwnBranch notes that the present data belongs to the git branch that is checked out, if there is one.
+func OwnBranch(ctx context.Context, w *workspace.Workspace) error {
+	if _, present, err := githook.Switched(ctx, w.Config.Root); err == nil && present != "" {
+		if err := (Keeper{w}).Own(present); err != nil {
+			return problem.New(problem.FileFailed, "cannot write to the folder of the snapshots").Because(err)
+		}
+	}
+	return nil
+}
+
+// FollowBranch gives the running databases the data of the git branch that is checked out. It reports whether it has
+// exchanged the data. The stack then has to be started.
+func FollowBranch(ctx context.Context, w *workspace.Workspace, user workspace.User) (exchanged bool, err error) {
+	githook.UnsetVariables()
+	from, to, err := githook.Switched(ctx, w.Config.Root)
+	if err != nil || to == "" { // a commit without a branch uses the data of the last one
+		return false, err
+	}
+	_, nodes, err := w.OwnCluster(ctx)
+	if err != nil {
+		return false, err
+	}
+	if cluster.StateOf(nodes) != cluster.Running {
+		user.Note("The stack does not run, so its databases keep their data. Once it runs: pawskind snapshot switch")
+		return false, nil
+	}
+	env, err := w.Desired(ctx)
+	if err != nil {
+		return false, err
+	}
+	p := user.Progress()
+	owner, exchanged, err := Keeper{w}.Switch(ctx, env, from, to, p)
+	p.Finish()
+	switch {
+	case err != nil && exchanged:
+		err = problem.New(problem.SnapshotFailed, "the data of %s was not started", to).Because(err).Do("Run pawskind up")
+	case err != nil:
+		err = problem.OrInterrupted(ctx, problem.New(problem.SnapshotFailed, "the databases keep their data").Because(err))
+	case exchanged:
+		user.Done("The databases go back to the data of %s.", to)
+	case owner != "":
+		user.Done("The present data is saved for %s, too.", owner)
+	}
+	return exchanged, err
+}

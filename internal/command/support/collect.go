@@ -1,0 +1,139 @@
+package support
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/paws360/pawskind/internal/command/status"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/pods"
+)
+
+// logLines is the number of lines of each container in the archive.
+const logLines = 2000
+
+// Write writes an archive with versions, conditions, events, recent logs and configuration. Parts that cannot be read
+// are left out. version is that of this program.
+func Write(ctx context.Context, w *workspace.Workspace, file, version string) (Result, error) {
+	b := newBundle(file)
+	values, _ := secrets.Read(w.Config.SecretsFile()) // a project that never started has none
+	b.hideProject(values, w.Config.Apps)
+	b.hideStack(ctx, w.Config)
+	b.add("versions.yaml", func() (any, error) { return status.ReadVersions(ctx, w, version), nil })
+	if w.Config.File != "" {
+		b.add("pawskind.yaml", func() (any, error) { return confined.ReadFile(w.Config.File) })
+	}
+	if client, err := w.Client(ctx); err == nil {
+		b.addCluster(ctx, w, client)
+	} else {
+		b.Result.Missing = append(b.Result.Missing, "everything in the cluster: "+problem.Of(err)[0].What)
+	}
+	if err := b.write(); err != nil {
+		return b.Result, problem.New(problem.FileFailed, "cannot write %s", b.Result.File).Because(err)
+	}
+	return b.Result, nil
+}
+
+// hideStack masks the secrets of the Compose file, which can write them into commands.
+func (b *bundle) hideStack(ctx context.Context, config *project.Config) {
+	stack, err := workspace.ReadStack(ctx, config)
+	if err != nil {
+		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
+	}
+	b.hideProject(nil, stack.Apps)
+	for _, secret := range stack.Secrets {
+		b.masks.Add(secret)
+	}
+}
+
+// addCluster adds what the cluster's API has. Secrets are read only to mask their values.
+func (b *bundle) addCluster(ctx context.Context, w *workspace.Workspace, client *kube.Client) {
+	namespaces := []string{w.Config.Namespace, kube.OperatorNamespace, kube.AgentNamespace, kube.LogsNamespace}
+	var pods []corev1.Pod
+	for _, namespace := range namespaces {
+		b.hideSecrets(ctx, client, namespace)
+		found, err := client.Select(ctx, namespace, "")
+		if err != nil {
+			b.Result.Missing = append(b.Result.Missing, err.Error())
+		}
+		pods = append(pods, found...)
+	}
+	for i := range pods {
+		b.hideVariables(&pods[i])
+	}
+	if name, err := w.EnvironmentName(); err == nil {
+		b.add("environment.yaml", func() (any, error) { return client.Environment(ctx, w.Config.Namespace, name) })
+		b.add("health.yaml", func() (any, error) { return client.Report(ctx, w.Config.Namespace, name) })
+	}
+	b.add("resources.yaml", func() (any, error) { return client.Usage(ctx) })
+	for _, namespace := range namespaces {
+		b.add("events/"+namespace+".txt", func() (any, error) { return events(ctx, client, namespace) })
+	}
+	for i := range pods {
+		pod := &pods[i]
+		pod.ManagedFields = nil
+		b.add("pods/"+pod.Name+".yaml", func() (any, error) { return pod, nil })
+		b.add("logs/"+pod.Name+".txt", func() (any, error) { return recentLog(ctx, client, pod, false) })
+		if len(pod.Status.ContainerStatuses) > 0 && pod.Status.ContainerStatuses[0].RestartCount > 0 {
+			b.add("logs/"+pod.Name+"-before.txt", func() (any, error) { return recentLog(ctx, client, pod, true) })
+		}
+	}
+}
+
+// hideSecrets masks the values of a namespace's Secrets. They also have the ordinary variables of apps.
+func (b *bundle) hideSecrets(ctx context.Context, client *kube.Client, namespace string) {
+	list, err := client.Kube.CoreV1().Secrets(namespace).List(ctx, metav1.ListOptions{})
+	if err != nil {
+		b.Result.Missing = append(b.Result.Missing, "the Secrets of "+namespace+", so their values may appear: "+err.Error())
+		return
+	}
+	for _, secret := range list.Items {
+		for name, value := range secret.Data {
+			b.hide(name, string(value))
+		}
+	}
+}
+
+// hideVariables masks the secrets in a pod's variables.
+func (b *bundle) hideVariables(pod *corev1.Pod) {
+	for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		for _, variable := range c.Env {
+			b.hide(variable.Name, variable.Value)
+		}
+	}
+}
+
+func events(ctx context.Context, client *kube.Client, namespace string) ([]byte, error) {
+	list, err := client.Kube.CoreV1().Events(namespace).List(ctx, metav1.ListOptions{})
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	for _, e := range list.Items {
+		at := e.LastTimestamp.Time
+		if at.IsZero() {
+			at = e.EventTime.Time
+		}
+		_, _ = fmt.Fprintf(&out, "%s %s %s/%s %s: %s\n", at.UTC().Format(time.RFC3339), e.Type, e.InvolvedObject.Kind,
+			e.InvolvedObject.Name, e.Reason, e.Message)
+	}
+	return out.Bytes(), nil
+}
+
+func recentLog(ctx context.Context, client *kube.Client, pod *corev1.Pod, previous bool) ([]byte, error) {
+	lines := int64(logLines)
+	return client.Kube.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{
+		Container: pods.MainContainer(pod), Timestamps: true, TailLines: &lines, Previous: previous,
+	}).DoRaw(ctx)
+}

@@ -1,0 +1,102 @@
+package up
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/command/doctor"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// keepEarlierApps leaves apps alone that run from an earlier start, but have no new image. Docker Compose does so, too.
+func (s *Start) keepEarlierApps(ctx context.Context) error {
+	if len(s.leftOut) == 0 {
+		return nil
+	}
+	defer appimages.DropDependencies(s.env)
+	live, err := s.client.Environment(ctx, s.env.Namespace, s.env.Name)
+	if err != nil {
+		if problem.Of(err)[0].Code == problem.EnvironmentMissing {
+			return nil
+		}
+		return err
+	}
+	for i := range s.leftOut {
+		app := &s.leftOut[i]
+		at := slices.IndexFunc(live.Spec.Apps, func(a v1alpha1.AppSpec) bool { return a.Name == app.Name })
+		if at >= 0 {
+			s.env.Spec.Apps, app.Earlier = append(s.env.Spec.Apps, live.Spec.Apps[at]), true
+			s.Note("%s runs on with its earlier image", app.Name)
+		}
+	}
+	return nil
+}
+
+// prepareApps sets up what the services of a Compose file need besides the databases.
+func (s *Start) prepareApps(ctx context.Context) error {
+	claims := kube.Claims(s.env) // images can have more volumes than the Compose file
+	if err := s.makeFolders(ctx, claims); err != nil {
+		return err
+	}
+	if err := s.client.Provision(ctx, claims); err != nil {
+		return err
+	}
+	if s.stopped() { // the end of the cluster ended them, too
+		if err := s.client.StartAgain(ctx, s.env); err != nil {
+			return err
+		}
+	}
+	s.client.ExplainApp = func(ctx context.Context, pod *corev1.Pod) string {
+		return doctor.WrongPort(ctx, s.engine, s.env, pod)
+	}
+	return hostGateway(ctx, s.env, s.cluster)
+}
+
+// explainApps prints the findings of doctor about apps that did not start.
+func (s *Start) explainApps(ctx context.Context, err error) {
+	for _, d := range doctor.New(ctx, s.Config, s.client, s.engine, s.env).All(ctx, s.env.Spec.Apps) {
+		for _, finding := range d.Findings {
+			if !strings.Contains(err.Error(), finding.Cause) {
+				s.Note("%s: it looks like %s. Try: %s", d.Name, finding.Cause, finding.Remedy)
+			}
+		}
+	}
+}
+
+func onlyAppsFailed(err error) bool {
+	return err != nil && !slices.ContainsFunc(problem.Of(err), func(p *problem.Problem) bool {
+		return p.Code != problem.AppNotStarted
+	})
+}
+
+// hostGateway replaces the word for this machine by its address in the cluster's network.
+func hostGateway(ctx context.Context, env *v1alpha1.PawsEnvironment, c *cluster.Cluster) error {
+	var address string
+	for i := range env.Spec.Apps {
+		container := env.Spec.Apps[i].Container
+		if container == nil {
+			continue
+		}
+		for j := range container.Hosts {
+			if container.Hosts[j].Address != project.HostGateway {
+				continue
+			}
+			if address == "" {
+				var err error
+				if address, err = c.Gateway(ctx); err != nil {
+					return err
+				}
+			}
+			container.Hosts[j].Address = address
+		}
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package up
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/images/nodeimage"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/workspace"
+)
+
+// checkShape refuses data that a new cluster could not use. Whatever can fail comes before an old cluster is deleted.
+func (s *Start) checkShape(context.Context) error {
+	return kube.CheckShape(s.Config.ClusterData(), s.env)
+}
+
+// deleteOldCluster deletes a cluster that has to be created again.
+func (s *Start) deleteOldCluster(ctx context.Context) error {
+	s.Note("The cluster %s %s: recreating it. Its data is kept.", s.Config.Name, s.outdated)
+	return s.cluster.Delete(ctx)
+}
+
+// createCluster creates the cluster. The operator is installed as soon as the API responds, while kind still sets up
+// network and storage.
+func (s *Start) createCluster(ctx context.Context) error {
+	s.Show(12, "Creating the cluster")
+	return s.cluster.Create(ctx, s.clusterConfig(s.nodeImage))
+}
+
+// deleteNewCluster undoes createCluster.
+func (s *Start) deleteNewCluster(ctx context.Context) error {
+	s.Note("Removing the new cluster. Its data is kept in %s", datadir.Describe(s.Config.ClusterData()))
+	err := s.cluster.Delete(ctx)
+	cluster.DeleteStores(ctx, s.engine, s.Config.Name) // they may be incomplete
+	return err
+}
+
+// awaitAPI waits until the API of a new cluster responds.
+func (s *Start) awaitAPI(ctx context.Context) error {
+	config, err := s.cluster.EarlyRESTConfig(ctx)
+	if err != nil {
+		return err
+	}
+	if err := s.cluster.Guard(ctx); err != nil {
+		return err
+	}
+	// The API server may respond before its own RBAC rules exist. Apply retries what it refuses then.
+	if err := cluster.WaitForAPI(ctx, config); err != nil {
+		return err
+	}
+	s.client, err = kube.NewClient(config)
+	return err
+}
+
+// setUpStorage applies pawskind's storage class once kind has finished, and records how the cluster was created.
+func (s *Start) setUpStorage(ctx context.Context) error {
+	storage, err := kube.Storage()
+	if err != nil {
+		return err
+	}
+	if err := s.client.Apply(ctx, storage...); err != nil {
+		return err
+	}
+	if err := s.client.AdoptStorage(ctx); err != nil {
+		return err
+	}
+	return cluster.WriteRecord(ctx, s.client.Kube, s.clusterConfig(s.nodeImage).Record())
+}
+
+func (s *Start) clusterConfig(image string) cluster.Config {
+	kubeadm, containerd := nodeimage.KindPatches(s.engine)
+	ports := workspace.DatabasePorts(s.Config)
+	for _, p := range s.Config.Stack.PublishedRoutes() {
+		ports = append(ports, cluster.PortMapping{Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort)})
+	}
+	for _, app := range s.Config.Stack.Apps {
+		if app.HostPort != 0 {
+			ports = append(ports, cluster.PortMapping{Host: int32(app.HostPort), Node: cluster.NodePort(app.HostPort)})
+		}
+		if app.Container == nil {
+			continue
+		}
+		for _, p := range app.Container.Ports {
+			if p.HostPort != 0 {
+				ports = append(ports, cluster.PortMapping{
+					Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort), UDP: p.UDP,
+				})
+			}
+		}
+	}
+	return cluster.Config{
+		DataVolume: cluster.Volume{Name: s.data.Volume, Folder: s.data.Source(s.Config.ClusterData())},
+		Name:       s.Config.Name, Nodes: s.Config.Nodes, Image: image, DataDir: s.Config.ClusterData(), Bind: s.Config.Bind,
+		AuditPolicy: s.Config.AuditPolicy, Ports: ports, Mounts: kube.HostFolders(s.Config),
+		KubeadmPatches: kubeadm, ContainerdPatches: containerd,
+	}
+}

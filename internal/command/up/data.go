@@ -1,0 +1,76 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// openData finds the place of the project's data.
+func (s *Start) openData(ctx context.Context) (err error) {
+	s.data, err = datadir.Open(ctx, s.engine, s.Config.DataDir)
+	return err
+}
+
+// placeData chooses the place for the data of a new cluster, and creates the folder that its nodes mount.
+func (s *Start) placeData(ctx context.Context) error {
+	if err := s.chooseVolume(ctx); err != nil || s.data.Volume == "" {
+		return err
+	}
+	const script = `umask 077 && mkdir -p -- "$1" && touch -- "$1/$2"`
+	if _, err := s.data.Run(ctx, script, s.Config.Name, kube.DataMark); err != nil {
+		return problem.New(problem.FileFailed, "cannot write to the volume %s", s.data.Volume).Because(err)
+	}
+	return nil
+}
+
+// chooseVolume gives a project without data a volume of the engine, if that is the better place.
+func (s *Start) chooseVolume(ctx context.Context) error {
+	if s.data.Volume != "" || !datadir.PrefersVolume(s.Config, s.engine) {
+		return nil
+	}
+	if !datadir.IsEmpty(s.Config.DataDir) {
+		s.Note("The data stays in %s. A volume of the container engine is safer here: docs/installing.md shows how "+
+			"to move it.", project.Relative(s.Config.DataDir))
+		return nil
+	}
+	data, err := s.data.NewVolume(ctx, s.Config.Name)
+	switch {
+	case err == nil:
+		s.data = data
+		s.Note("The data is kept in the %s volume %s.", s.engine.Kind, data.Volume)
+	case s.Config.DataIn == project.DataInVolume || datadir.UnfitSystem(s.Config.DataDir) != "" || ctx.Err() != nil:
+		return problem.New(problem.DataVolumeUnusable, "the data cannot be kept in a volume").Because(err).
+			Do("Set dataDir to a folder on a file system of Linux, and dataIn to folder")
+	default:
+		s.Note("The data is kept in %s, because a volume does not work: %s", project.Relative(s.Config.DataDir), err)
+	}
+	return nil
+}
+
+// makeFolders creates the folders of claims, once the cluster runs.
+func (s *Start) makeFolders(ctx context.Context, claims []kube.Claim) error {
+	if err := kube.Folders(s.Config.ClusterData(), claims); err != nil || s.data.Volume == "" {
+		return err
+	}
+	return s.cluster.MakeFolders(ctx, kube.NodeFolders(claims))
+}
+
+// checkMount returns why the cluster has to be created again if its nodes do not see the data, and the user agrees.
+func (s *Start) checkMount(ctx context.Context) (string, error) {
+	if _, err := os.Stat(filepath.Join(s.Config.ClusterData(), kube.DataMark)); err != nil {
+		return "", nil //nolint:nilerr // a folder with foreign files has no mark
+	}
+	if seen, err := s.cluster.Sees(ctx, kube.DataMark); seen || err != nil {
+		return "", err
+	}
+	const reason = "has an empty folder in place of its data"
+	s.Clear()
+	return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
+}

@@ -1,0 +1,30 @@
+package up
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/host/kube"
+)
+
+// applyEnvironment applies the whole environment.
+func (s *Start) applyEnvironment(ctx context.Context) error {
+	s.Show(50, "Applying the environment")
+	if err := s.apply(ctx, s.env); err != nil {
+		return err
+	}
+	if err := kube.SaveShape(s.Config.ClusterData(), s.env); err != nil {
+		return err
+	}
+	comparison.UpdateTarget(ctx, s.Workspace, s.client, s.env)
+	return nil
+}
+
+func (s *Start) apply(ctx context.Context, env *v1alpha1.PawsEnvironment) error {
+	objects, err := kube.Objects(env, *s.Config.Stack, s.secrets, s.previous)
+	if err != nil {
+		return err
+	}
+	return s.client.Apply(ctx, objects...)
+}

@@ -1,0 +1,75 @@
+package up
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// ensureImages pulls or builds what is missing of pawskind's own images and of those of the apps.
+func (s *Start) ensureImages(ctx context.Context) error {
+	s.Show(3, "Checking the images")
+	if s.Config.Source == "" {
+		return s.Config.NoSource()
+	}
+	refs, err := s.builder().Ensure(ctx, kube.ImageNames(s.env), false)
+	if err != nil && ctx.Err() == nil && kube.UseDefaultPostgres(s.Config, s.env) {
+		s.Note("PostgreSQL %s cannot be provided, so %s runs: %s", s.Config.Stack.Postgres.Version,
+			s.env.Spec.Postgres.Version, images.Reason(err))
+		refs, err = s.builder().Ensure(ctx, kube.ImageNames(s.env), false)
+	}
+	if err != nil {
+		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
+	}
+	s.refs = refs
+	apps := appimages.Builder{Config: s.Config, Engine: s.engine, Progress: s.Progress}
+	s.appRefs, s.leftOut, err = apps.Ensure(ctx, s.env)
+	for _, app := range s.leftOut {
+		s.Clear()
+		s.user.Warn(problem.Of(app.Reason))
+	}
+	return err
+}
+
+func (s *Start) builder() *images.Builder {
+	return &images.Builder{Engine: s.engine, Root: s.Config.Source, Progress: s.Progress}
+}
+
+// loadImages loads all images into an existing cluster.
+func (s *Start) loadImages(ctx context.Context) error {
+	return s.load(ctx, s.nodes, append(slices.Sorted(maps.Values(s.refs)), s.appRefs...))
+}
+
+// loadOwnImages loads pawskind's own images into a new cluster whose node image lacks them.
+func (s *Start) loadOwnImages(ctx context.Context) error {
+	nodes, err := s.cluster.Nodes(ctx)
+	if err != nil {
+		return err
+	}
+	return s.load(ctx, nodes, slices.Sorted(maps.Values(s.refs)))
+}
+
+// loadAppImages loads the images of the apps, which a new cluster does not have yet.
+func (s *Start) loadAppImages(ctx context.Context) error {
+	nodes, err := s.cluster.Nodes(ctx)
+	if err != nil {
+		return err
+	}
+	if s.creates() {
+		_ = s.builder().RemoveOutdated(ctx, cluster.Names(nodes), s.Config.Name, s.appRefs) // they only take room
+	}
+	return s.load(ctx, nodes, s.appRefs)
+}
+
+func (s *Start) load(ctx context.Context, nodes []cluster.Node, refs []string) error {
+	if err := s.builder().Load(ctx, cluster.Names(nodes), refs); err != nil {
+		return problem.New(problem.ImageNotLoaded, "cannot load the images into the cluster").Because(err)
+	}
+	return nil
+}

@@ -1,0 +1,38 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"os"
+
+	"github.com/paws360/pawskind/internal/command/composebridge"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// joinCompose makes the databases reachable for the services that stay in Docker Compose, if the project has such.
+func (s *Start) joinCompose(ctx context.Context) error {
+	proxy := composebridge.Proxy{Engine: s.engine, Cluster: s.Config.Name}
+	joined, err := s.Config.Joined()
+	if err != nil {
+		return err
+	}
+	if joined == nil {
+		return proxy.Remove(ctx)
+	}
+	s.Show(97, "Joining the network of Docker Compose")
+	image, err := s.builder().Provide(ctx, images.Toolbox, nil)
+	if err != nil {
+		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
+	}
+	wanted := composebridge.Wanted{
+		Image: image, Node: cluster.ControlPlane(s.Config.Name), Ports: composebridge.Ports(*s.Config.Stack),
+		Project: joined.Name, Networks: s.Config.Stack.Networks, Names: s.Config.Stack.DatabaseHosts(),
+	}
+	program, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	return errors.Join(composebridge.WriteOverride(s.Config, program), proxy.Start(ctx, wanted))
+}

@@ -1,0 +1,51 @@
+package up
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// startLogSearch installs the log search once the environment is healthy. The stack works without it, so an error is
+// only a warning. Until it runs, the agents keep the lines.
+func (s *Start) startLogSearch(ctx context.Context) error {
+	err := s.installLogSearch(ctx)
+	s.Finish()
+	switch {
+	case ctx.Err() != nil:
+		s.Note("The log search is not started yet. The next 'pawskind up' starts it.")
+	case err != nil:
+		s.user.Warn(problem.List{problem.New(problem.SearchFailed, "the log search was not started").Because(err)})
+	}
+	return nil
+}
+
+func (s *Start) installLogSearch(ctx context.Context) error {
+	if s.Config.Profile == project.ProfileFast {
+		return s.client.RemoveLogSearch(ctx)
+	}
+	image, err := s.provide(ctx, "Starting the log search", images.Logs, kube.LogsClaim())
+	if err != nil {
+		return err
+	}
+	return s.client.ApplyLogSearch(ctx, image)
+}
+
+// provide prepares the start of what is not part of the environment: it loads the image, which it returns, and creates
+// the folder of the data.
+func (s *Start) provide(ctx context.Context, title, name string, claim kube.Claim) (image string, err error) {
+	s.Progress = s.user.Progress() // that of the start has ended
+	s.Show(-1, "%s", title)
+	nodes, err := s.cluster.Nodes(ctx)
+	if err != nil {
+		return "", err
+	}
+	if image, err = s.builder().Provide(ctx, name, cluster.Names(nodes)); err != nil {
+		return "", err
+	}
+	return image, s.makeFolders(ctx, []kube.Claim{claim})
+}

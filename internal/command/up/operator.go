@@ -1,0 +1,42 @@
+package up
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+// installOperator installs what the API accepts before the cluster is complete.
+func (s *Start) installOperator(ctx context.Context) error {
+	s.Show(30, "Installing the operator")
+	if err := s.applyOperator(ctx); err != nil {
+		return err
+	}
+	if err := s.client.Provision(ctx, kube.Claims(s.env)); err != nil {
+		return err
+	}
+	addons, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	return s.client.SetUpAddons(addons, s.Config.Nodes, cluster.ControlPlane(s.Config.Name))
+}
+
+// updateOperator updates the operator of an existing cluster.
+func (s *Start) updateOperator(ctx context.Context) error {
+	if err := s.client.UpdateNames(ctx); err != nil {
+		return err
+	}
+	return s.applyOperator(ctx)
+}
+
+func (s *Start) applyOperator(ctx context.Context) error {
+	s.client.WithoutPolicies = s.Config.WithoutPolicies
+	objects, err := kube.Operator(s.refs, kube.Features{
+		Logs: s.Config.Profile != project.ProfileFast, NetworkPolicies: !s.Config.WithoutPolicies,
+	})
+	if err != nil {
+		return err
+	}
+	return s.client.ApplyOperator(ctx, objects)
+}

@@ -1,0 +1,51 @@
+package up
+
+import (
+	"context"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/preflight"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// checkHost finds the cluster and runs the preflight checks before anything is created.
+func (s *Start) checkHost(ctx context.Context) error {
+	s.Show(1, "Checking this machine")
+	e, engineErr := engine.Detect(ctx, s.Config.Provider)
+	if engineErr == nil {
+		s.engine = e
+		s.cluster = cluster.New(e, s.Config.Name, s.KindLogger(func(step string) { s.Show(-1, "Cluster: %s", step) }))
+		var err error
+		if s.nodes, err = s.cluster.Nodes(ctx); err != nil {
+			return err
+		}
+		if err := s.CheckOwner(ctx, s.cluster, s.nodes); err != nil { // before anything can delete it
+			return err
+		}
+	}
+	s.state = cluster.StateOf(s.nodes)
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	findings := preflight.Judge(preflight.Gather(ctx, s.Config, e, engineErr, cluster.HoldsPorts(s.nodes)))
+	for _, note := range preflight.Notes(findings) {
+		s.Detail("%s", note)
+	}
+	if problems := preflight.Errors(findings); len(problems) > 0 {
+		s.user.Warn(preflight.Warnings(findings))
+		return problems
+	}
+	if warnings := preflight.Warnings(findings); len(warnings) > 0 && !s.found() {
+		s.Clear()
+		s.user.Warn(warnings)
+		if !s.user.Confirm("Continue anyway?") {
+			return problem.New(problem.Interrupted, "stopped before anything was created")
+		}
+	}
+	if s.Config.Profile == project.ProfileFast {
+		s.Note("Profile fast: every component has a single member, so high availability is off.")
+	}
+	return nil
+}

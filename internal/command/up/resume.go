@@ -1,0 +1,127 @@
+package up
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/preflight"
+)
+
+// startTimeout limits the wait for the API of a started cluster.
+const startTimeout = 90 * time.Second
+
+// incomplete is the problem of a cluster whose creation was interrupted.
+const incomplete = "is incomplete"
+
+// consequence explains why a cluster has to be created again. Its arguments are the name and the reason.
+const consequence = "The cluster %s %s. To change that, it has to be created again. Its databases are kept, " +
+	"your own Kubernetes objects are lost."
+
+// resume starts the nodes of an existing cluster, and finds out whether it has to be created again.
+func (s *Start) resume(ctx context.Context) error {
+	if s.stopped() {
+		s.Show(10, "Starting the cluster's nodes")
+	}
+	if err := s.cluster.Start(ctx, s.nodes); err != nil {
+		return err
+	}
+	s.Config.ForgetPause()
+	var err error
+	s.outdated, err = s.connect(ctx)
+	return err
+}
+
+// connect connects to a started cluster. It returns why the cluster has to be created again, or an empty string.
+func (s *Start) connect(ctx context.Context) (string, error) {
+	complete, err := s.cluster.Bootstrapped(ctx)
+	if err != nil {
+		return s.unresponsive(ctx, err)
+	}
+	if !complete {
+		return incomplete, ctx.Err()
+	}
+	config, err := s.cluster.RESTConfig()
+	if err != nil { // the user's kubeconfig cannot be read or written
+		return "", err
+	}
+	s.Show(20, "Waiting for the Kubernetes API")
+	waiting, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	if err := cluster.WaitForAPI(waiting, config); err != nil {
+		return s.unresponsive(ctx, err)
+	}
+	if s.client, err = kube.NewClient(config); err != nil {
+		return "", err
+	}
+	record, err := cluster.ReadRecord(ctx, s.client.Kube)
+	if err != nil || record == nil {
+		return incomplete, err
+	}
+	wanted := s.clusterConfig("")
+	if record.DataDir != wanted.DataDir {
+		return "", s.OtherProject(record.DataDir)
+	}
+	if reason, err := s.checkMount(ctx); reason != "" || err != nil {
+		return reason, err
+	}
+	if reason, err := s.outgrown(ctx, *record, wanted); reason != "" || err != nil {
+		return reason, err
+	}
+	kube.UseNodePorts(s.env, *record)
+	if differences := record.Differences(wanted); len(differences) > 0 {
+		s.Note("The cluster %s differs from pawskind.yaml: %s. To apply the changes: pawskind down, then pawskind up "+
+			"(data is kept).", s.Config.Name, strings.Join(differences, "; "))
+	}
+	return "", nil
+}
+
+// unresponsive decides what to do with a cluster whose API does not answer. It may have objects of the user.
+func (s *Start) unresponsive(ctx context.Context, cause error) (string, error) {
+	if ctx.Err() != nil {
+		return "", ctx.Err()
+	}
+	const reason = "does not answer"
+	s.Clear()
+	question := fmt.Sprintf("The Kubernetes API of the cluster %s %s (%s). It can be created again: "+
+		"its databases are kept, your own Kubernetes objects are lost. Continue?", s.Config.Name, reason, cause)
+	if err := s.user.ConfirmLoss(question); err != nil {
+		return "", err
+	}
+	return reason, nil
+}
+
+// outgrown returns why the cluster has to be created again for the present services, if the user agrees. Objects that
+// the user has put into it would be lost, so without an answer it stays.
+func (s *Start) outgrown(ctx context.Context, record cluster.Record, wanted cluster.Config) (string, error) {
+	if folder := record.Unmounted(cluster.Config{Mounts: kube.Mounted(s.env, wanted.Mounts)}); folder != "" {
+		reason := "does not see the folder " + folder
+		s.Clear()
+		return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
+	}
+	if joined, _ := s.Config.Joined(); joined != nil {
+		if taken := wanted.Record().Unpublished(cluster.Config{Ports: record.Ports}); len(taken) > 0 {
+			reason := fmt.Sprintf("publishes port %d, which the services in Docker Compose need", taken[0])
+			s.Clear()
+			return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
+		}
+	}
+	ports := record.Unpublished(wanted)
+	if len(ports) == 0 {
+		return "", nil
+	}
+	reason := fmt.Sprintf("does not publish port %d", ports[0])
+	s.Clear()
+	if s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason)) != nil {
+		s.Note(consequence+" To do so: pawskind up --yes", s.Config.Name, reason)
+		s.unpublished = ports
+		return "", nil
+	}
+	if problems := preflight.CheckPorts(ctx, s.Config, s.engine, ports); len(problems) > 0 {
+		return "", problems
+	}
+	return reason, nil
+}

@@ -1,0 +1,129 @@
+package up
+
+import (
+	"context"
+	"errors"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/command/composebridge"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/health"
+)
+
+// Options control the start.
+type Options struct {
+	// Wait waits until the environment is healthy.
+	Wait bool
+	// Retain keeps a new cluster if the start fails.
+	Retain bool
+	// With are options of the environment: Metrics.
+	With []string
+	// DatabasesOnly decides whether the other services stay in Docker Compose. If it is nil, that stays as it is.
+	DatabasesOnly *bool
+}
+
+// User answers the questions of a start, and sees its result.
+type User interface {
+	workspace.User
+	// ShowNotes shows what the user should know of the project's files.
+	ShowNotes(notes []project.Note)
+	// ShowStarted shows the result, before the steps that need not delay it.
+	ShowStarted(r Result) error
+}
+
+// Result is a stack that runs.
+type Result struct {
+	Cluster     string          `json:"cluster"`
+	Context     string          `json:"context"`
+	Namespace   string          `json:"namespace"`
+	Environment string          `json:"environment"`
+	Profile     string          `json:"profile"`
+	Health      v1alpha1.Health `json:"health"`
+	Healthy     int             `json:"healthyMembers"`
+	Members     int             `json:"members"`
+	// LeftOut are the apps that do not run, because they have no image.
+	LeftOut     []string            `json:"leftOut,omitempty"`
+	Addresses   workspace.Addresses `json:"addresses"`
+	Credentials string              `json:"credentials"`
+	Phases      []progress.Phase    `json:"phases"`
+	Seconds     float64             `json:"totalSeconds"`
+	// Report is nil if the start did not wait.
+	Report *health.Report `json:"-"`
+	// ComposeCommand starts the services that stay in Docker Compose, if there are any.
+	ComposeCommand string `json:"-"`
+}
+
+// Up starts the stack from any state. It holds the project's lock meanwhile.
+func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error {
+	if err := o.choose(ctx, w.Config); err != nil {
+		return err
+	}
+	if len(o.With) > 0 && !o.Wait {
+		return problem.New(problem.Usage, "%s is installed once everything is healthy", o.With[0]).
+			Do("Leave out --wait=false")
+	}
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	env, err := w.Desired(ctx)
+	if err != nil {
+		return err
+	}
+	user.ShowNotes(w.Config.Stack.Notes)
+	if file := w.Config.SourceIgnored; file != "" {
+		user.Note("%s: source has no effect in a file. To build from other sources: --set source=FOLDER", file)
+	}
+	s := New(w, env, user, o)
+	result, err := s.run(ctx)
+	if err = composebridge.Keep(w.Config, err); err != nil {
+		return err
+	}
+	err = user.ShowStarted(result)
+	if err == nil && result.Report != nil {
+		err = s.runAll(ctx, afterwards())
+	}
+	for _, app := range s.leftOut {
+		err = errors.Join(err, app.Reason)
+	}
+	return err
+}
+
+// DryRun returns what Up would run with these options, and starts nothing.
+func DryRun(ctx context.Context, w *workspace.Workspace, o Options) (*Preview, error) {
+	if err := o.choose(ctx, w.Config); err != nil {
+		return nil, err
+	}
+	w.Config.DryRun = true
+	return NewPreview(ctx, w)
+}
+
+// Again returns the options that start the running environment again with all that it has.
+func Again(ctx context.Context, w *workspace.Workspace) Options {
+	o := Options{Wait: true}
+	client, err := w.Client(ctx)
+	if err != nil { // there is none
+		return o
+	}
+	if found, _ := client.HasMetrics(ctx, w.Config.Namespace); found {
+		o.With = []string{Metrics}
+	}
+	return o
+}
+
+// choose checks the options, and sets whether the apps stay in Docker Compose.
+func (o Options) choose(ctx context.Context, config *project.Config) error {
+	for _, option := range o.With {
+		if option != Metrics {
+			return problem.New(problem.Usage, "there is no option %s", option).Do("Use --with %s", Metrics)
+		}
+	}
+	if o.DatabasesOnly == nil {
+		return nil
+	}
+	return composebridge.Choose(ctx, config, *o.DatabasesOnly, "")
+}

@@ -1,0 +1,133 @@
+package upgrade
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/command/backup"
+	"github.com/paws360/pawskind/internal/command/certs"
+	"github.com/paws360/pawskind/internal/command/snapshot"
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// major takes the data to another major version of PostgreSQL.
+type major struct {
+	*workspace.Workspace
+	user up.User
+	// from and to are the major versions.
+	from, to string
+}
+
+func (m major) snapshots() snapshot.Keeper { return snapshot.Keeper{Workspace: m.Workspace} }
+
+func (m major) backups(p *progress.Progress) backup.Keeper {
+	return backup.Keeper{Workspace: m.Workspace, Progress: p}
+}
+
+// run tries the upgrade on a copy, and then does it unless onlyRehearse is set. After an error, the present version
+// continues with its data.
+func (m major) run(ctx context.Context, onlyRehearse bool) error {
+	if !slices.Contains(images.PostgresVersions(), m.to) {
+		return problem.New(problem.Usage, "there is no image of PostgreSQL %s", m.to).
+			Do("Use one of %v", images.PostgresVersions())
+	}
+	if err := m.rehearse(ctx); err != nil || onlyRehearse {
+		return err
+	}
+	client, err := m.Client(ctx)
+	if err == nil { // not when the cluster is gone, and the way back has to start it without a question
+		err = m.AskConsent(ctx, m.user.ConfirmLoss, m.Existing(ctx, client))
+	}
+	if err != nil {
+		return err
+	}
+	question := "The stack stops, and starts with PostgreSQL %s and the same data. Continue?"
+	if err := m.user.ConfirmLoss(fmt.Sprintf(question, m.to)); err != nil {
+		return err
+	}
+	saved := fmt.Sprintf("postgres-%s-%s", m.from, time.Now().Format("2006-01-02-150405"))
+	m.user.Note("If this is interrupted: set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
+		m.from, project.File, saved)
+	options := up.Again(ctx, m.Workspace)
+	err = m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.to) })
+	if err == nil {
+		err = tryVersion(m.Config, m.to, func() error { return m.arrive(ctx, saved) })
+	}
+	if err != nil {
+		return m.stay(ctx, saved, err)
+	}
+	m.user.Done("PostgreSQL is %s now, with all data. That of %s is the snapshot %s.", m.to, m.from, saved)
+	return up.Up(ctx, m.Workspace, m.user, options)
+}
+
+// alone runs a part of the upgrade while no other command can change the project's data.
+func (m major) alone(do func(*progress.Progress) error) error {
+	unlock, err := m.Config.Lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	_, _, err = progress.During(m.user, func(p *progress.Progress) (any, error) { return nil, do(p) })
+	return err
+}
+
+// rehearse restores a copy of the data into the new version, while the stack runs on.
+func (m major) rehearse(ctx context.Context) error {
+	if err := errors.Join(m.snapshots().CheckSave(), m.CheckRoom(ctx)); err != nil {
+		return err
+	}
+	began := time.Now()
+	var rows int64
+	err := m.alone(func(p *progress.Progress) error {
+		copier, err := m.snapshots().Copier(ctx)
+		if err == nil {
+			rows, err = m.backups(p).Rehearse(ctx, copier, m.to)
+		}
+		return err
+	})
+	if err != nil {
+		return problem.OrInterrupted(ctx, err)
+	}
+	m.user.Done("PostgreSQL %s reads a copy with all roles, objects and %d rows (%.1f s).",
+		m.to, rows, time.Since(began).Seconds())
+	return nil
+}
+
+// arrive starts the new version and restores the data. Apps may need it to become healthy, so only the databases have
+// to be ready for that.
+func (m major) arrive(ctx context.Context, saved string) error {
+	if err := up.Up(ctx, m.Workspace, m.user, up.Options{}); err != nil {
+		return err
+	}
+	client, env, err := m.OwnEnvironment(ctx)
+	if err != nil {
+		return err
+	}
+	return m.alone(func(p *progress.Progress) error {
+		p.Show(10, "Waiting for the databases")
+		waiting, cancel := context.WithTimeout(ctx, m.Config.Timeout)
+		defer cancel()
+		_, err := client.AwaitEnvironment(waiting, env.Namespace, env.Name, func(e *v1alpha1.PawsEnvironment) bool {
+			return e.Status.Leader != "" && meta.IsStatusConditionTrue(e.Status.Conditions, v1alpha1.ConditionPostgresReady) &&
+				meta.IsStatusConditionTrue(e.Status.Conditions, v1alpha1.ConditionRedisReady)
+		})
+		if err != nil {
+			return fmt.Errorf("the databases are not ready: %w", err)
+		}
+		if _, err := certs.SaveCA(ctx, client, m.Config); err != nil { // the new cluster has another one
+			return err
+		}
+		return m.backups(p).Arrive(ctx, saved)
+	})
+}

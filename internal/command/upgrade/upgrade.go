@@ -1,0 +1,52 @@
+// Package upgrade takes PostgreSQL to another version: to a minor one while the stack runs, to a major one with a new
+// cluster.
+package upgrade
+
+import (
+	"context"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Options control an upgrade.
+type Options struct {
+	// Version is the wanted version of PostgreSQL. If empty, it is the newest minor version.
+	Version string
+	// Rehearse only tries another major version on a copy of the data.
+	Rehearse bool
+}
+
+// Run upgrades PostgreSQL. For another major version it returns nil: that shows its own result.
+func Run(ctx context.Context, w *workspace.Workspace, user up.User, o Options) (*Result, error) {
+	_, env, err := w.OwnEnvironment(ctx)
+	if err != nil {
+		return nil, err
+	}
+	from := env.Spec.Postgres.Version
+	if to, _, _ := strings.Cut(o.Version, "."); to != "" && to != from {
+		return nil, major{Workspace: w, user: user, from: from, to: to}.run(ctx, o.Rehearse)
+	}
+	if o.Rehearse {
+		return nil, problem.New(problem.Usage, "--rehearse tries another major version, and PostgreSQL is %s", from).
+			Do("Name the version: pawskind upgrade postgres VERSION --rehearse")
+	}
+	unlock, err := w.Config.Lock()
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	if err := w.CheckRoom(ctx); err != nil {
+		return nil, err
+	}
+	result, _, err := progress.During(user, func(p *progress.Progress) (Result, error) {
+		return Upgrader{Workspace: w, Progress: p}.Postgres(ctx, o.Version)
+	})
+	if err != nil {
+		return nil, problem.OrInterrupted(ctx, err)
+	}
+	return &result, nil
+}

@@ -1,0 +1,352 @@
+package cluster
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+	kind "sigs.k8s.io/kind/pkg/cluster"
+	"sigs.k8s.io/kind/pkg/log"
+
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Cluster is a kind cluster, which may not exist yet.
+type Cluster struct {
+	Name   string
+	engine *engine.Engine
+	kind   *kind.Provider
+}
+
+// New returns the cluster with this name. kind writes its messages to the logger.
+func New(e *engine.Engine, name string, logger log.Logger) *Cluster {
+	option := kind.ProviderWithDocker()
+	if e.Kind == "podman" {
+		option = kind.ProviderWithPodman()
+	}
+	return &Cluster{Name: name, engine: e, kind: kind.NewProvider(option, kind.ProviderWithLogger(logger))}
+}
+
+// Node is a container of the cluster.
+type Node struct {
+	Name string `json:"name"`
+	// State is the engine's name for the state: running, exited, paused or created.
+	State string `json:"state"`
+}
+
+// Names returns the names of the nodes.
+func Names(nodes []Node) []string {
+	names := make([]string, 0, len(nodes))
+	for _, n := range nodes {
+		names = append(names, n.Name)
+	}
+	return names
+}
+
+// States of a cluster.
+const (
+	Absent  = "absent"
+	Running = "running"
+	Paused  = "paused"
+	Stopped = "stopped"
+	// Mixed means that only some nodes run.
+	Mixed = "mixed"
+)
+
+// Nodes returns the cluster's containers, the control plane first.
+func (c *Cluster) Nodes(ctx context.Context) ([]Node, error) {
+	out, err := c.engine.Output(ctx, "ps", "--all", "--no-trunc",
+		"--filter", "label=io.x-k8s.kind.cluster="+c.Name, "--format", "{{.Names}}\t{{.State}}")
+	if err != nil {
+		return nil, fmt.Errorf("list the nodes of cluster %s: %w", c.Name, err)
+	}
+	return parseNodes(string(out)), nil
+}
+
+func parseNodes(table string) []Node {
+	var nodes []Node
+	for line := range strings.Lines(table) {
+		name, state, found := strings.Cut(strings.TrimSpace(line), "\t")
+		if found {
+			nodes = append(nodes, Node{Name: name, State: plainState(state)})
+		}
+	}
+	slices.SortFunc(nodes, func(a, b Node) int {
+		if a, b := strings.HasSuffix(a.Name, "-control-plane"), strings.HasSuffix(b.Name, "-control-plane"); a != b {
+			if a {
+				return -1
+			}
+			return 1
+		}
+		return strings.Compare(a.Name, b.Name)
+	})
+	return nodes
+}
+
+// plainState reduces a state to one word. Podman 4 reports sentences, such as "Up 2 minutes ago"
+// and "Exited (0) 3 seconds ago".
+func plainState(state string) string {
+	state = strings.ToLower(state)
+	switch {
+	case strings.Contains(state, Paused):
+		return Paused
+	case strings.HasPrefix(state, "up "):
+		return Running
+	}
+	word, _, _ := strings.Cut(state, " ")
+	return word
+}
+
+// StateOf returns the state of the cluster as a whole.
+func StateOf(nodes []Node) string {
+	if len(nodes) == 0 {
+		return Absent
+	}
+	states := map[string]bool{}
+	for _, n := range nodes {
+		switch n.State {
+		case Running, Paused:
+			states[n.State] = true
+		default:
+			states[Stopped] = true
+		}
+	}
+	if len(states) > 1 {
+		return Mixed
+	}
+	for state := range states {
+		return state
+	}
+	return Absent
+}
+
+// HoldsPorts reports whether the nodes occupy the published ports. Every node that has not exited
+// does, including one that an interrupted run has only created.
+func HoldsPorts(nodes []Node) bool {
+	return slices.ContainsFunc(nodes, func(n Node) bool { return n.State != "exited" })
+}
+
+// Create creates the cluster and returns when its nodes have joined. They may not be ready yet. If
+// the context ends first, the nodes stay, and the next run continues with them.
+func (c *Cluster) Create(ctx context.Context, config Config) error {
+	kubeconfig, remove, err := scratchConfig()
+	if err != nil {
+		return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
+	}
+	_ = c.engine.Remove(ctx, c.holder()) // left by an interrupted start
+	config.stores = c.imageStores(ctx, config.Nodes, config.Image)
+	c.hold(ctx, config)
+	done := make(chan error, 1)
+	go func() {
+		defer remove()
+		done <- c.kind.Create(c.Name,
+			kind.CreateWithKubeconfigPath(kubeconfig),
+			kind.CreateWithV1Alpha4Config(config.Kind()),
+			kind.CreateWithRetain(true),
+			kind.CreateWithDisplayUsage(false),
+			kind.CreateWithDisplaySalutation(false))
+	}()
+	select {
+	case err := <-done:
+		if err != nil {
+			return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(withCause(err))
+		}
+		for i := range config.Nodes {
+			c.liftTaskLimit(ctx, nodeName(c.Name, i))
+		}
+		if err := c.Export(); err != nil {
+			return problem.New(problem.APIUnreachable, "the context of %s cannot be written", c.Name).Because(err)
+		}
+		return nil
+	case <-ctx.Done():
+		c.awaitNodes(context.WithoutCancel(ctx), done, len(config.Kind().Nodes))
+		return ctx.Err()
+	}
+}
+
+// awaitNodes waits up to five seconds until the engine has created all nodes, so that the next run
+// does not find only some of them.
+func (c *Cluster) awaitNodes(ctx context.Context, done <-chan error, want int) {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	for {
+		nodes, err := c.Nodes(ctx)
+		if err != nil || len(nodes) == want && StateOf(nodes) == Running {
+			return
+		}
+		select {
+		case <-done: //nolint:errcheck // no more nodes are created, with or without an error
+			return
+		case <-ctx.Done():
+			return
+		case <-time.After(200 * time.Millisecond):
+		}
+	}
+}
+
+// Start starts stopped nodes and resumes paused ones, the control plane first.
+func (c *Cluster) Start(ctx context.Context, nodes []Node) error {
+	for _, n := range nodes {
+		verb := "start"
+		switch n.State {
+		case Running:
+			continue
+		case Paused:
+			verb = "unpause"
+		}
+		if err := c.engine.Run(ctx, verb, n.Name); err != nil {
+			return problem.New(problem.ClusterNotStarted, "node %s does not %s", n.Name, verb).Because(err)
+		}
+		if n.State != Paused {
+			c.liftTaskLimit(ctx, n.Name)
+		}
+	}
+	return nil
+}
+
+// liftTaskLimit lifts Podman's default limit of 2048 threads for a whole node, which a few JVMs exceed. Podman 4
+// forgets the change when the node stops, and its first versions cannot make it.
+func (c *Cluster) liftTaskLimit(ctx context.Context, node string) {
+	if c.engine.Kind == "podman" {
+		_ = c.engine.Run(ctx, "update", "--pids-limit=-1", node)
+	}
+}
+
+// Pause pauses the running nodes. Start resumes them.
+func (c *Cluster) Pause(ctx context.Context, nodes []Node) error {
+	for _, n := range nodes {
+		if n.State != Running {
+			continue
+		}
+		if err := c.pause(ctx, n.Name); err != nil {
+			return fmt.Errorf("pause node %s: %w", n.Name, err)
+		}
+	}
+	return nil
+}
+
+// pause pauses a node. With cgroup v1, runc gives up early on a busy machine ("unable to freeze"), so it gets several
+// attempts.
+func (c *Cluster) pause(ctx context.Context, node string) (err error) {
+	const attempts = 5
+	for range attempts {
+		if err = c.engine.Run(ctx, "pause", node); err == nil || !strings.Contains(err.Error(), "unable to freeze") {
+			return err
+		}
+	}
+	return err
+}
+
+// Kill stops a node without a shutdown, like a power failure.
+func (c *Cluster) Kill(ctx context.Context, node string) error {
+	c.release(ctx, node)
+	if err := c.engine.Run(ctx, "kill", node); err != nil {
+		return fmt.Errorf("stop node %s: %w", node, err)
+	}
+	return nil
+}
+
+// Bootstrapped reports whether kubeadm has configured the control plane node. Otherwise the kubelet
+// will never start an API server.
+func (c *Cluster) Bootstrapped(ctx context.Context) (bool, error) {
+	out, err := c.engine.Output(ctx, "exec", ControlPlane(c.Name), "sh", "-c",
+		"test -s /etc/kubernetes/manifests/kube-apiserver.yaml -a -s /var/lib/kubelet/config.yaml && echo yes || echo no")
+	return strings.TrimSpace(string(out)) == "yes", err
+}
+
+// Stop stops all nodes without deleting them.
+func (c *Cluster) Stop(ctx context.Context, nodes []Node) error {
+	var group errgroup.Group
+	for _, n := range nodes {
+		if n.State == "exited" || n.State == "created" {
+			continue
+		}
+		group.Go(func() error {
+			if n.State == Paused {
+				if err := c.engine.Run(ctx, "unpause", n.Name); err != nil {
+					return err
+				}
+			}
+			c.thaw(ctx, n.Name)
+			c.quiesce(ctx, n.Name)
+			c.release(ctx, n.Name)
+			// The databases have stopped already, so a short timeout is safe.
+			return c.engine.Run(ctx, "stop", "--time", "1", n.Name)
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return fmt.Errorf("stop cluster %s: %w", c.Name, err)
+	}
+	return nil
+}
+
+//go:embed quiesce.sh
+var quiesceScript string
+
+// quiesce shuts down the databases on a node. If it fails, the node is stopped anyway.
+func (c *Cluster) quiesce(ctx context.Context, node string) {
+	_ = c.engine.Run(ctx, "exec", node, "bash", "-c", quiesceScript)
+}
+
+//go:embed thaw.sh
+var thawScript string
+
+// thaw resumes processes that a fault has frozen. It is best effort.
+func (c *Cluster) thaw(ctx context.Context, node string) {
+	_ = c.engine.Run(ctx, "exec", node, "bash", "-c", thawScript)
+}
+
+// release ends a node's container runtime and resumes all processes, because a node with frozen ones may not stop.
+func (c *Cluster) release(ctx context.Context, node string) {
+	_ = c.engine.Run(ctx, "exec", node, "bash", "-c", thawScript, "bash", "last")
+}
+
+// Delete removes the cluster's containers, their volumes and the kubeconfig context.
+func (c *Cluster) Delete(ctx context.Context) error {
+	nodes, _ := c.Nodes(ctx) // if the engine fails here, kind.Delete reports it
+	for _, n := range nodes {
+		if n.State == Running {
+			c.release(ctx, n.Name)
+		}
+	}
+	if err := c.kind.Delete(c.Name, ""); err != nil {
+		return problem.New(problem.ClusterNotDeleted, "cluster %s cannot be deleted", c.Name).Because(err)
+	}
+	_ = c.engine.Remove(ctx, c.holder()) // clusters of earlier releases have none
+	return nil
+}
+
+//go:embed guard.sh
+var guardScript string
+
+// Guard makes the nodes refuse connections to Services that kube-proxy has not set up yet.
+func (c *Cluster) Guard(ctx context.Context) error {
+	nodes, err := c.Nodes(ctx)
+	if err != nil {
+		return err
+	}
+	for _, n := range nodes {
+		if err := c.engine.Run(ctx, "exec", n.Name, "sh", "-c", guardScript); err != nil {
+			return fmt.Errorf("set up node %s: %w", n.Name, err)
+		}
+	}
+	return nil
+}
+
+// PublishedAPI returns the kubeconfig of a cluster that may still be starting.
+func (c *Cluster) PublishedAPI() (string, error) {
+	content, err := c.kind.KubeConfig(c.Name, false)
+	if err != nil {
+		return "", err
+	}
+	if content == "" {
+		return "", errors.New("the node has no kubeconfig yet")
+	}
+	return content, nil
+}

@@ -1,0 +1,145 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/paws360/pawskind/internal/host/engine"
+)
+
+// storePath is containerd's folder in a node.
+const storePath = "/var/lib/containerd"
+
+const (
+	// storePrefix begins the names of the volumes that keep the images of deleted nodes.
+	storePrefix = "pawskind-images-"
+	// storeLabel marks them. Its value is the node image.
+	storeLabel = "pawskind.images"
+)
+
+// imageStores returns, for each node of a new cluster, the folder of a volume that outlives the node, so that the
+// images of apps are not loaded again after 'down' and 'up'. A folder is "" if the engine cannot mount it.
+func (c *Cluster) imageStores(ctx context.Context, nodes int, image string) []string {
+	folders := make([]string, nodes)
+	for i := range folders {
+		if folder, err := c.imageStore(ctx, nodeName(c.Name, i), image); err == nil {
+			folders[i] = folder
+		}
+	}
+	return folders
+}
+
+// nodeName returns kind's name of a node.
+func nodeName(cluster string, i int) string {
+	switch i {
+	case 0:
+		return ControlPlane(cluster)
+	case 1:
+		return cluster + "-worker"
+	default:
+		return fmt.Sprintf("%s-worker%d", cluster, i)
+	}
+}
+
+func (c *Cluster) imageStore(ctx context.Context, node, image string) (string, error) {
+	volume := storePrefix + node
+	inspect := []string{"volume", "inspect", "--format", `{{.Mountpoint}} {{index .Labels "` + storeLabel + `"}}`, volume}
+	if out, err := c.engine.Output(ctx, inspect...); err == nil {
+		folder, made, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+		if made == image {
+			return folder, nil
+		}
+		// Another node image has other layers, to which the store refers.
+		if err := c.engine.Run(ctx, "volume", "rm", volume); err != nil {
+			return "", err
+		}
+	}
+	err := c.engine.Run(ctx, "volume", "create", "--label", storeLabel+"="+image, "--label", ownerLabel(), volume)
+	if err != nil {
+		return "", err
+	}
+	out, err := c.engine.Output(ctx, inspect...)
+	if err == nil {
+		folder, _, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+		// The engine fills a new volume from the image. kind can only mount a folder, and where the engine runs in a
+		// virtual machine, the volume's folder may not be that of the same name.
+		err = c.engine.Run(ctx, "run", "--rm", "--network", "none", "--entrypoint", "test",
+			"--volume", volume+":"+storePath, "--volume", folder+":/store", image, "-d", "/store/io.containerd.metadata.v1.bolt")
+		if err == nil {
+			return folder, nil
+		}
+	}
+	_ = c.engine.Run(context.WithoutCancel(ctx), "volume", "rm", volume)
+	return "", err
+}
+
+// ownerLabel marks the volumes of this user. Several users can share an engine.
+func ownerLabel() string { return fmt.Sprintf("pawskind.user=%d", os.Getuid()) }
+
+// stores returns the volumes of this user with the images of nodes.
+func stores(ctx context.Context, e *engine.Engine) ([]string, error) {
+	out, err := e.Output(ctx, "volume", "ls", "--quiet",
+		"--filter", "label="+storeLabel, "--filter", "label="+ownerLabel())
+	return strings.Fields(string(out)), err
+}
+
+// DeleteStores deletes the volumes with the images of deleted nodes: those of one cluster, or all of this user if the
+// name is "". One that a node uses stays.
+func DeleteStores(ctx context.Context, e *engine.Engine, name string) {
+	volumes, _ := stores(ctx, e)
+	for _, volume := range volumes {
+		if name == "" || isStoreOf(volume, name) {
+			_ = e.Run(ctx, "volume", "rm", volume)
+		}
+	}
+}
+
+// startTime is more than a start needs between the creation of a volume and that of its node.
+const startTime = time.Hour
+
+// UnusedStores returns the volumes with the images of nodes that do not exist any more.
+func UnusedStores(ctx context.Context, e *engine.Engine) ([]string, error) {
+	volumes, err := stores(ctx, e)
+	if err != nil || len(volumes) == 0 {
+		return nil, err
+	}
+	inspect := []string{"volume", "inspect", "--format", "{{.Name}}\t{{.CreatedAt}}"}
+	table, err := e.Output(ctx, append(inspect, volumes...)...)
+	if err != nil {
+		return nil, err
+	}
+	// Nodes mount the folders of the volumes, and those of earlier releases have no holder.
+	containers, err := e.Output(ctx, "ps", "--all", "--format", "{{.Names}}")
+	if err != nil {
+		return nil, err
+	}
+	return unused(string(table), strings.Fields(string(containers)), time.Now().Add(-startTime)), nil
+}
+
+// unused returns the volumes in a table of names and times that are older than a time and whose node does not exist.
+func unused(table string, nodes []string, limit time.Time) (volumes []string) {
+	for line := range strings.Lines(table) {
+		volume, created, _ := strings.Cut(strings.TrimSpace(line), "\t")
+		for _, layout := range []string{time.RFC3339, "2006-01-02 15:04:05 -0700 MST"} { // of Docker and of Podman
+			at, err := time.Parse(layout, created)
+			if err == nil && at.Before(limit) && !slices.Contains(nodes, strings.TrimPrefix(volume, storePrefix)) {
+				volumes = append(volumes, volume)
+			}
+		}
+	}
+	return volumes
+}
+
+// isStoreOf reports whether a volume has the images of a cluster's node. The name of another cluster can begin with
+// this one.
+func isStoreOf(volume, cluster string) bool {
+	node, found := strings.CutPrefix(volume, storePrefix+cluster+"-")
+	return found && nodeSuffix.MatchString(node)
+}
+
+var nodeSuffix = regexp.MustCompile(`^(control-plane|worker\d*)$`)

@@ -1,0 +1,120 @@
+package consent
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+// Of returns what a project wants. Its stack must be read.
+func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
+	byFile := func(key, value string) string {
+		if c.ByUser(key) {
+			return ""
+		}
+		return value
+	}
+	stack := *c.Stack
+	stack.Reads = append(sqlFiles(stack.Apps), stack.Reads...)
+	return List(Facts{
+		Own: repositoryOf(project.Resolve(c.Root)), Stack: stack, Apps: env.Spec.Apps, Resolve: project.Resolve,
+		Bind: byFile("bind", c.Bind), DataDir: byFile("dataDir", c.DataDir),
+		Files: append(confined.Followed(c.Root), byFile("auditPolicy", c.AuditPolicy)),
+	})
+}
+
+// sqlFiles returns the files that apps name as migrations and seeds, unless they are among their sources.
+func sqlFiles(apps []project.App) (list []project.Read) {
+	for _, app := range apps {
+		for _, path := range []string{app.Migrations, app.Seed} {
+			if path == "" {
+				continue
+			}
+			if !filepath.IsAbs(path) {
+				path = filepath.Join(app.Path, path)
+			}
+			_ = filepath.WalkDir(project.Resolve(path), func(file string, entry fs.DirEntry, err error) error {
+				if err == nil && !entry.IsDir() && !project.Within(project.Resolve(app.Path), project.Resolve(file)) {
+					list = append(list, project.Read{Service: app.Name, Path: file})
+				}
+				return nil
+			})
+		}
+	}
+	return list
+}
+
+// OfFound returns what a stack wants that no pawskind.yaml changes yet.
+func OfFound(root string, stack project.Stack) []Want {
+	return List(Facts{
+		Own: repositoryOf(project.Resolve(root)), Stack: stack, Files: confined.Followed(root), Resolve: project.Resolve,
+	})
+}
+
+// repositoryOf returns the folder of the repository that has a project, or that of the project. A repository in the
+// home folder, as for dotfiles, does not count.
+func repositoryOf(root string) string {
+	home, _ := os.UserHomeDir() // without one, no folder is left out
+	for folder := root; folder != filepath.Dir(folder) && !project.Within(folder, project.Resolve(home)); {
+		if _, err := os.Lstat(filepath.Join(folder, ".git")); err == nil {
+			return folder
+		}
+		folder = filepath.Dir(folder)
+	}
+	return root
+}
+
+// Answer is what the user has agreed to for the project in a folder.
+type Answer struct {
+	Project string `json:"project"`
+	Agreed  []Want `json:"agreed"`
+	// Exists is unset if nothing was stored yet.
+	Exists bool `json:"-"`
+}
+
+// file returns where the answer is stored: outside of every repository.
+func (a Answer) file() (string, error) {
+	folder, err := os.UserConfigDir()
+	return filepath.Join(folder, "pawskind", "consent", fmt.Sprintf("%.12x.json", sha256.Sum256([]byte(a.Project)))), err
+}
+
+// Read returns the stored answer for a project. One that cannot be read agrees to nothing.
+func Read(root string) Answer {
+	a := Answer{Project: project.Resolve(root)}
+	file, err := a.file()
+	if err != nil {
+		return a
+	}
+	content, err := confined.ReadFile(file)
+	a.Exists = !errors.Is(err, fs.ErrNotExist)
+	var stored Answer
+	if json.Unmarshal(content, &stored) == nil && stored.Project == a.Project {
+		a.Agreed = stored.Agreed
+	}
+	return a
+}
+
+// Add stores the answer with more wants.
+func (a Answer) Add(wants []Want) error {
+	if a.Exists && len(wants) == 0 {
+		return nil
+	}
+	a.Agreed = append(a.Agreed, wants...)
+	file, err := a.file()
+	if err != nil {
+		return err
+	}
+	content, err := json.MarshalIndent(a, "", "  ")
+	if err != nil {
+		return err
+	}
+	return errors.Join(confined.MkdirAll(filepath.Dir(file), 0o700), confined.WriteFile(file, content, 0o600))
+}

@@ -1,0 +1,185 @@
+package datadir
+
+import (
+	"context"
+	"crypto/rand"
+	_ "embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"syscall"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+// change renames, swaps or deletes folders. Its paths are relative to the root of the data.
+type change struct {
+	// ID lets the volume recognize a change that it has already.
+	ID   string `json:"id"`
+	Verb string `json:"verb"`
+	From string `json:"from"`
+	To   string `json:"to,omitempty"`
+}
+
+// Verbs of a change.
+const (
+	verbRename = "rename"
+	verbSwap   = "swap"
+	verbDelete = "delete"
+)
+
+// journalFile has the change that is in the volume, or about to be, and not yet in the folder.
+const journalFile = ".change.json"
+
+// ErrUnfinished means that the engine failed during a change. The next command completes the change.
+var ErrUnfinished = errors.New("the next command completes the change")
+
+//go:embed change.sh
+var changeScript string
+
+// Rename renames a folder.
+func (p Place) Rename(ctx context.Context, from, to string) error {
+	return p.apply(ctx, change{Verb: verbRename, From: p.relative(from), To: p.relative(to)})
+}
+
+// Swap exchanges two folders. An interruption leaves both complete.
+func (p Place) Swap(ctx context.Context, a, b string) error {
+	return p.apply(ctx, change{Verb: verbSwap, From: p.relative(a), To: p.relative(b)})
+}
+
+// Delete deletes a folder. The volume goes with the last cluster or snapshot.
+func (p Place) Delete(ctx context.Context, folder string) error {
+	if p.Volume == "" {
+		return Delete(ctx, p.Engine, folder)
+	}
+	ctx = context.WithoutCancel(ctx)
+	if p.hasOnly(folder) && p.Engine.Run(ctx, "volume", "rm", p.Volume) == nil {
+		return errors.Join(confined.RemoveAll(folder), confined.Remove(filepath.Join(p.Folder, markerFile)))
+	}
+	return p.apply(ctx, change{Verb: verbDelete, From: p.relative(folder)})
+}
+
+// hasOnly reports whether there is no cluster or snapshot besides this one.
+func (p Place) hasOnly(folder string) bool {
+	clusters, _ := fs.Glob(os.DirFS(p.Folder), "[^.]*")
+	for _, one := range append(clusters, snapshots(p.Folder)...) {
+		if one != p.relative(folder) {
+			return false
+		}
+	}
+	return true
+}
+
+// apply makes a change. Ctrl-C does not stop it.
+func (p Place) apply(ctx context.Context, c change) error {
+	ctx = context.WithoutCancel(ctx)
+	c.ID = rand.Text()
+	switch {
+	case p.Volume == "" && !p.Engine.InMachine:
+		return p.applyToFolder(c)
+	case p.Volume == "": // a virtual machine caches the names of a shared folder, and misses changes by this one
+		refusal, err := p.Run(ctx, changeScript, "", c.Verb, c.From, c.To)
+		return errors.Join(err, c.refused(refusal))
+	}
+	return p.withJournal(func(journal string) error {
+		if err := p.finish(ctx, journal); err != nil {
+			return err
+		}
+		if err := writeJSON(journal, c); err != nil {
+			return err
+		}
+		return p.finish(ctx, journal)
+	})
+}
+
+// withJournal calls do while no other command uses the journal.
+func (p Place) withJournal(do func(journal string) error) error {
+	folder, err := confined.Open(p.Folder)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = folder.Close() }()
+	if err := syscall.Flock(int(folder.Fd()), syscall.LOCK_EX); err != nil {
+		return fmt.Errorf("lock %s: %w", p.Folder, err)
+	}
+	return do(filepath.Join(p.Folder, journalFile))
+}
+
+// finish makes the change in the journal, if there is one: in the volume, then in the folder.
+func (p Place) finish(ctx context.Context, journal string) error {
+	var c change
+	if found, err := readJSON(journal, &c); !found || err != nil {
+		return err
+	}
+	if !filepath.IsLocal(c.From) || c.To != "" && !filepath.IsLocal(c.To) {
+		return fmt.Errorf("%s names a path outside of its folder", journal)
+	}
+	refusal, err := p.Run(ctx, changeScript, c.ID, c.Verb, c.From, c.To)
+	if err != nil {
+		return fmt.Errorf("%s %s: %w; %w", c.Verb, c.From, err, ErrUnfinished)
+	}
+	if err = c.refused(refusal); err == nil {
+		err = p.applyToFolder(c)
+	}
+	return errors.Join(err, confined.Remove(journal))
+}
+
+// refused returns the error that change.sh has printed, or nil.
+func (c change) refused(output string) error {
+	if output == "" {
+		return nil
+	}
+	return fmt.Errorf("%s %s: %s", c.Verb, c.From, output)
+}
+
+func (p Place) applyToFolder(c change) error {
+	from, to := filepath.Join(p.Folder, c.From), filepath.Join(p.Folder, c.To)
+	switch c.Verb {
+	case verbRename:
+		return confined.Rename(from, to)
+	case verbSwap:
+		return Swap(from, to)
+	case verbDelete:
+		return confined.RemoveAll(from)
+	}
+	return fmt.Errorf("unknown change %q", c.Verb)
+}
+
+// swapByRename exchanges two folders on systems that cannot do it in one step.
+func swapByRename(a, b string) error {
+	aside := b + ".swap"
+	if err := confined.Rename(a, aside); err != nil {
+		return err
+	}
+	if err := confined.Rename(b, a); err != nil {
+		return errors.Join(err, confined.Rename(aside, a))
+	}
+	return confined.Rename(aside, b)
+}
+
+func readJSON(file string, value any) (found bool, err error) {
+	content, err := confined.ReadFile(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(content, value)
+	}
+	if err != nil {
+		return true, fmt.Errorf("read %s: %w", file, err)
+	}
+	return true, nil
+}
+
+// writeJSON writes a file that is never seen incomplete.
+func writeJSON(file string, value any) error {
+	content, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return project.ReplaceFile(file, string(content)+"\n")
+}

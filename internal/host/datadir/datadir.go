@@ -1,0 +1,81 @@
+// Package datadir is the data of a project's clusters: in a folder of the project, or in a volume of the container
+// engine.
+package datadir
+
+import (
+	"cmp"
+	"context"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// HasData reports whether any member has written to its volume. For data in a volume of the engine, that is assumed
+// once an environment has started.
+func HasData(folder string) bool {
+	pattern := "*/data-*/*"
+	if InVolume(filepath.Dir(folder)) {
+		pattern = "*/shape.json"
+	}
+	found, _ := fs.Glob(os.DirFS(folder), pattern)
+	return len(found) > 0
+}
+
+// Delete deletes a folder. Its files belong to the users of the containers. If this user may not
+// delete them, a container does.
+func Delete(ctx context.Context, e *engine.Engine, folder string) error {
+	err := confined.RemoveAll(folder)
+	if err == nil {
+		return nil
+	}
+	if image := anyShell(ctx, e); image != "" {
+		_, _ = e.Shell(ctx, engine.Script{
+			Image: image, Options: []string{"--volume=" + folder + ":/data"}, Text: "find /data -mindepth 1 -delete",
+		})
+		if err = confined.RemoveAll(folder); err == nil {
+			return nil
+		}
+	}
+	return problem.New(problem.FileFailed, "the data in %s cannot be deleted", folder).
+		Because(err).
+		Do("Run: sudo rm -rf %s", folder)
+}
+
+// ImageWithShell returns a local image that contains find, or an empty string.
+func ImageWithShell(ctx context.Context, e *engine.Engine) string {
+	return cmp.Or(NewestImage(ctx, e, images.Redis), NewestImage(ctx, e, images.Etcd))
+}
+
+// anyShell also takes the image of the nodes, which is all that a prune leaves beside a running cluster.
+func anyShell(ctx context.Context, e *engine.Engine) string {
+	if image := ImageWithShell(ctx, e); image != "" {
+		return image
+	}
+	return NewestImage(ctx, e, "node-with-images")
+}
+
+// NewestImage returns the newest local image of the catalogue's image with this name, or an empty string.
+func NewestImage(ctx context.Context, e *engine.Engine, name string) string {
+	out, _ := e.Output(ctx, "image", "ls", "--format", "{{.Repository}}:{{.Tag}}",
+		"--filter", "reference="+images.Repository(name))
+	image, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
+	return image
+}
+
+// AnyOther reports whether any cluster of the project has data, except for one.
+func AnyOther(folder, except string) bool {
+	entries, _ := os.ReadDir(folder)
+	for _, entry := range entries {
+		name := entry.Name()
+		if name != except && name[0] != '.' && HasData(filepath.Join(folder, name)) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,259 @@
+package appimages
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// All are all images that a project uses: pawskind's own and those of its apps.
+type All struct {
+	*workspace.Workspace
+	*progress.Progress
+}
+
+// own returns the Builder of pawskind's own images.
+func (a All) own(ctx context.Context) (*images.Builder, error) {
+	e, err := a.Engine(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if a.Config.Source == "" {
+		return nil, a.Config.NoSource()
+	}
+	return &images.Builder{Engine: e, Root: a.Config.Source, Progress: a.Progress}, nil
+}
+
+// apps returns the Builder of the apps' images.
+func (a All) apps(own *images.Builder) *Builder {
+	return &Builder{Config: a.Config, Engine: own.Engine, Progress: a.Progress}
+}
+
+// List returns pawskind's own images, and whether they exist.
+func (a All) List(ctx context.Context) ([]images.Status, error) {
+	own, err := a.own(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return list(ctx, own)
+}
+
+func list(ctx context.Context, own *images.Builder) ([]images.Status, error) {
+	found, err := own.List(ctx)
+	if err != nil {
+		return nil, problem.New(problem.ImageUnavailable, "cannot list the images").Because(err)
+	}
+	return found, nil
+}
+
+// Build builds the missing ones of the named images, or of all. With force it also builds existing ones.
+func (a All) Build(ctx context.Context, names []string, force bool) error {
+	a.Then(0)
+	own, err := a.own(ctx)
+	if err != nil {
+		return err
+	}
+	if len(names) == 0 {
+		for _, image := range images.Catalogue() {
+			if !image.Rare {
+				names = append(names, image.Name)
+			}
+		}
+		env, err := a.Desired(ctx)
+		if err != nil {
+			return err
+		}
+		if _, _, err := a.apps(own).Ensure(ctx, env); err != nil {
+			return err
+		}
+	}
+	if i := slices.IndexFunc(names, isApp); force && i >= 0 {
+		return problem.New(problem.Usage, "--force is only for pawskind's own images, and %s is none", names[i]).
+			Do("Run pawskind rebuild %s after a change", names[i])
+	}
+	if _, names, err = a.buildApps(ctx, own, names); err != nil {
+		return err
+	}
+	_, err = ensure(ctx, own, names, force)
+	return err
+}
+
+func ensure(ctx context.Context, own *images.Builder, names []string, force bool) (map[string]string, error) {
+	refs, err := own.Ensure(ctx, names, force)
+	if err != nil {
+		return nil, problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
+	}
+	return refs, nil
+}
+
+// isApp reports whether a name is none of pawskind's own images.
+func isApp(name string) bool {
+	_, err := images.Find(name)
+	return err != nil
+}
+
+// buildApps builds the missing images of those names that are apps of the project. It returns them and the other names.
+func (a All) buildApps(
+	ctx context.Context, own *images.Builder, names []string,
+) (built []images.Status, rest []string, err error) {
+	if !slices.ContainsFunc(names, isApp) {
+		return nil, names, nil
+	}
+	env, err := a.Desired(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	builder := a.apps(own)
+	for _, name := range names {
+		i := slices.IndexFunc(env.Spec.Apps, func(s v1alpha1.AppSpec) bool { return s.Name == name })
+		if !isApp(name) || i < 0 { // the caller explains an unknown name
+			rest = append(rest, name)
+			continue
+		}
+		ref, err := builder.ensureOne(ctx, &env.Spec.Apps[i])
+		if err != nil {
+			return nil, nil, err
+		}
+		built = append(built, images.Status{Name: name, Ref: ref, Present: ref != ""})
+	}
+	return built, rest, nil
+}
+
+// Load loads the images of the project's environment into its cluster.
+func (a All) Load(ctx context.Context) error {
+	_, nodes, err := a.Cluster(ctx)
+	if err != nil {
+		return err
+	}
+	if cluster.StateOf(nodes) != cluster.Running {
+		return problem.New(problem.ClusterStopped, "the cluster %s is %s", a.Config.Name, cluster.StateOf(nodes))
+	}
+	env, err := a.Desired(ctx)
+	if err != nil {
+		return err
+	}
+	own, err := a.own(ctx)
+	if err != nil {
+		return err
+	}
+	refs, err := ensure(ctx, own, kube.ImageNames(env), false)
+	if err != nil {
+		return err
+	}
+	apps, missing, err := a.apps(own).Ensure(ctx, env)
+	if err != nil {
+		return err
+	}
+	if len(missing) > 0 {
+		return missing[0].Reason
+	}
+	if err := own.Load(ctx, cluster.Names(nodes), append(slices.Sorted(maps.Values(refs)), apps...)); err != nil {
+		return problem.New(problem.ImageNotLoaded, "cannot load the images into the cluster").Because(err)
+	}
+	return nil
+}
+
+// Push pushes the named images, or all that exist, to a registry. A cluster elsewhere can pull them from there.
+func (a All) Push(ctx context.Context, registry string, names []string) ([]images.Status, error) {
+	own, existing, err := a.existing(ctx, names)
+	if err != nil {
+		return nil, err
+	}
+	for i, image := range existing {
+		if existing[i].Published, err = own.Push(ctx, image, registry); err != nil {
+			return nil, problem.New(problem.ImageNotPushed, "cannot push the image %s to %s", image.Name, registry).
+				Because(err)
+		}
+	}
+	return existing, nil
+}
+
+// Contents lists the packages in the named images, or in all that exist. If folder is set, it writes a CycloneDX
+// document for each image.
+func (a All) Contents(ctx context.Context, names []string, folder string) ([]images.SBOM, error) {
+	own, existing, err := a.existing(ctx, names)
+	if err != nil {
+		return nil, err
+	}
+	var result []images.SBOM
+	for _, image := range existing {
+		one, err := own.SBOM(ctx, image, folder)
+		if err != nil {
+			return nil, err
+		}
+		result = append(result, one)
+	}
+	return result, nil
+}
+
+// existing returns the named images, or all that exist. Those of apps are built if they are missing.
+func (a All) existing(ctx context.Context, names []string) (*images.Builder, []images.Status, error) {
+	own, err := a.own(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	found, names, err := a.buildApps(ctx, own, names)
+	if err != nil || len(found) > 0 && len(names) == 0 {
+		return own, found, err
+	}
+	for _, name := range names {
+		if _, err := images.Find(name); err != nil {
+			return nil, nil, problem.New(problem.Usage, "%s", err).Do("See pawskind images list for the names")
+		}
+	}
+	all, err := list(ctx, own)
+	if err != nil {
+		return nil, nil, err
+	}
+	var absent []string
+	for _, image := range all {
+		switch {
+		case len(names) > 0 && !slices.Contains(names, image.Name):
+		case image.Present:
+			found = append(found, image)
+		default:
+			absent = append(absent, image.Name)
+		}
+	}
+	if len(absent) > 0 && (len(names) > 0 || len(found) == 0) {
+		return nil, nil, problem.New(problem.ImageUnavailable, "not built: %s", strings.Join(absent, ", ")).
+			Do("Run: pawskind images build %s", strings.Join(names, " "))
+	}
+	if len(absent) > 0 {
+		a.Notify("Not built, and omitted: %s", strings.Join(absent, ", "))
+	}
+	return own, found, nil
+}
+
+// ProvideToolbox loads the image of the drill clients and of the relays of dev into the cluster, and returns its
+// reference.
+func (a All) ProvideToolbox(ctx context.Context) (string, error) {
+	return a.provide(ctx, images.Toolbox)
+}
+
+// provide loads one of pawskind's own images into the cluster and returns its reference.
+func (a All) provide(ctx context.Context, name string) (string, error) {
+	_, nodes, err := a.OwnCluster(ctx)
+	if err != nil {
+		return "", err
+	}
+	own, err := a.own(ctx)
+	if err != nil {
+		return "", err
+	}
+	ref, err := own.Provide(ctx, name, cluster.Names(nodes))
+	if err != nil {
+		return "", problem.OrInterrupted(ctx,
+			problem.New(problem.ImageNotLoaded, "cannot load the image %s into the cluster", name).Because(err))
+	}
+	return ref, nil
+}

@@ -1,0 +1,78 @@
+package kube
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
+
+// dnsPatch probes CoreDNS every second instead of every ten, because no member can resolve names
+// before CoreDNS is ready. CoreDNS reaches the API by the node's name, which the engine resolves:
+// the Service does not work before kube-proxy runs, and CoreDNS would then wait for its back-off.
+// One replica is enough for one node.
+const dnsPatch = `{"spec":{"replicas":%d,"template":{"spec":{"containers":[{
+"name":"coredns","readinessProbe":{"periodSeconds":1},
+"env":[{"name":"KUBERNETES_SERVICE_HOST","value":%q},{"name":"KUBERNETES_SERVICE_PORT","value":"6443"}]}]}}}}`
+
+// cpuPatch sets the CPU request of a DaemonSet's container.
+const cpuPatch = `{"spec":{"template":{"spec":{"containers":[{"name":%q,"resources":{"requests":{"cpu":%q}}}]}}}}`
+
+// cpuRequests are the CPU requests of the cluster's network. kubeadm sets none for kube-proxy,
+// which then gets almost no CPU time when a failover keeps all processors busy: Services were
+// updated seconds late. The request of kindnet is lowered in return, because it is idle once pods
+// have addresses, and five members of each component must fit on two processors.
+var cpuRequests = []struct{ daemonSet, container, cpu string }{
+	{"kindnet", "kindnet-cni", "20m"},
+	{"kube-proxy", "kube-proxy", "100m"},
+}
+
+// SetUpAddons configures CoreDNS, kindnet and kube-proxy, which kubeadm and kind create last. host
+// is the name of the control plane node.
+func (c *Client) SetUpAddons(ctx context.Context, nodes int, host string) error {
+	options, apps := metav1.PatchOptions{FieldManager: FieldOwner}, c.Kube.AppsV1()
+	err := retryUntilCreated(ctx, func() error { // kubeadm creates the configuration before the Deployment
+		_, err := c.configureNames(ctx)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("set up names with underscores: %w", err)
+	}
+	err = retryUntilCreated(ctx, func() error {
+		patch := fmt.Appendf(nil, dnsPatch, min(nodes, 2), host)
+		_, err := apps.Deployments("kube-system").Patch(ctx, "coredns", types.StrategicMergePatchType, patch, options)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("set up the cluster's name servers: %w", err)
+	}
+	for _, share := range cpuRequests {
+		err := retryUntilCreated(ctx, func() error {
+			patch := fmt.Appendf(nil, cpuPatch, share.container, share.cpu)
+			_, err := apps.DaemonSets("kube-system").Patch(ctx, share.daemonSet, types.StrategicMergePatchType, patch, options)
+			return err
+		})
+		if err != nil {
+			return fmt.Errorf("set up %s: %w", share.daemonSet, err)
+		}
+	}
+	return nil
+}
+
+// retryUntilCreated repeats the change until its object exists and the API server permits the
+// change.
+func retryUntilCreated(ctx context.Context, change func() error) error {
+	for {
+		err := change()
+		if !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
+			return err
+		}
+		if pauseErr := sleep(ctx, 100*time.Millisecond); pauseErr != nil {
+			return errors.Join(pauseErr, err)
+		}
+	}
+}

@@ -1,0 +1,194 @@
+package compose
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/docker/go-units"
+
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+// hostFolders belong to the developer's system. A service that mounts them watches the machine, not the application.
+var hostFolders = []string{
+	"/proc", "/sys", "/dev", "/run", "/var/run", "/private/var/run", "/var/lib/docker", "/var/lib/containers",
+}
+
+// isHostFolder reports whether a path is one of hostFolders, is in one or contains one. Disks and memory that are
+// mounted there hold ordinary files.
+func isHostFolder(path string) bool {
+	ordinary := slices.ContainsFunc([]string{"/run/media", "/run/desktop/mnt", "/dev/shm"}, func(folder string) bool {
+		return project.Within(folder, path)
+	})
+	return !ordinary && slices.ContainsFunc(hostFolders, func(folder string) bool {
+		return project.Within(folder, path) || project.Within(path, folder)
+	})
+}
+
+// volumes returns the volumes and mounts of a service. Files outside of the project are among its files, because only
+// folders can be mounted into the nodes.
+func (r *reader) volumes(s types.ServiceConfig, visited ...string) []project.Volume {
+	list := r.watched(s)
+	for _, v := range s.Volumes {
+		volume := project.Volume{Target: v.Target, ReadOnly: v.ReadOnly}
+		at := r.lines.find(s.Name, "volumes", v.Target)
+		switch v.Type {
+		case types.VolumeTypeBind:
+			if !r.bind(&volume, v, at, s.Name) {
+				continue
+			}
+		case types.VolumeTypeVolume:
+			if !r.named(&volume, v, at, s.Name) {
+				continue
+			}
+		case types.VolumeTypeTmpfs:
+			volume.Memory = true
+			if v.Tmpfs != nil {
+				volume.Bytes = int64(v.Tmpfs.Size)
+			}
+		default:
+			r.note(at, "%s runs without the %s volume at %s", s.Name, v.Type, v.Target)
+			continue
+		}
+		list = append(list, volume)
+	}
+	for _, from := range s.VolumesFrom {
+		service, mode, _ := strings.Cut(strings.TrimPrefix(from, types.ContainerPrefix), ":")
+		if other, found := r.project.Services[service]; found && service != s.Name && !slices.Contains(visited, service) {
+			for _, v := range r.volumes(other, append(visited, s.Name)...) {
+				v.ReadOnly = v.ReadOnly || mode == "ro"
+				list = append(list, v)
+			}
+		}
+	}
+	for _, word := range s.Tmpfs {
+		target, options, _ := strings.Cut(word, ":")
+		list = append(list, project.Volume{Target: target, Memory: true, Bytes: sizeOption(options)})
+	}
+	if s.ShmSize > 0 {
+		list = append(list, project.Volume{Target: "/dev/shm", Memory: true, Bytes: int64(s.ShmSize)})
+	}
+	return lastOfEachTarget(append(list, r.fileMounts(s)...))
+}
+
+// bind fills in a folder or file of this machine. It returns false if the service does not get it.
+func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at place, service string) bool {
+	source := project.Resolve(v.Source)
+	info, err := os.Stat(source)
+	switch {
+	case strings.HasSuffix(v.Source, ".sock") && readsLabels(r.project.Services[service]):
+		return false // routeByLabels gives it the routes
+	case strings.HasSuffix(v.Source, ".sock") || err == nil && info.Mode()&os.ModeSocket != 0:
+		r.note(at, "%s runs without %s: programs in the cluster cannot control this machine%s", service, v.Source,
+			routesByLabel(r.project.Services[service].Image))
+		return false
+	case !project.Within(r.real, source) && (isHostFolder(v.Source) || isHostFolder(source)):
+		r.note(at, "%s runs without %s of this machine", service, v.Source)
+		return false
+	case err == nil && !info.IsDir() && !project.Within(r.real, source), err != nil && isTimeZone(v.Source):
+		return false // files and fileMounts have it
+	}
+	volume.Source = source
+	return true
+}
+
+// labelProxy matches the reverse proxies that ask the container engine for the labels of other services.
+var labelProxy = regexp.MustCompile(`(^|/)(traefik|nginx-proxy|docker-gen|caddy-docker-proxy|dockergen)([:@]|$)`)
+
+// routesByLabel says what it means for a reverse proxy that it cannot read labels, or "".
+func routesByLabel(image string) string {
+	if !labelProxy.MatchString(image) {
+		return ""
+	}
+	return ". It finds no routes in labels, so open the services behind it directly: give them ports"
+}
+
+// isTimeZone reports whether a mount only passes on the time zone of the host, which some hosts keep elsewhere.
+func isTimeZone(source string) bool {
+	return source == "/etc/localtime" || source == "/etc/timezone" || project.Within("/usr/share/zoneinfo", source)
+}
+
+// named fills in a volume that the Compose file names, or one without a name. It returns false if the service does not
+// get it.
+func (r *reader) named(volume *project.Volume, v types.ServiceVolumeConfig, at place, service string) bool {
+	if v.Volume != nil {
+		volume.SubPath, volume.Empty = v.Volume.Subpath, v.Volume.NoCopy
+	}
+	if v.Source == "." || v.Source == ".." || volume.SubPath != "" && !filepath.IsLocal(volume.SubPath) {
+		r.note(at, "%s runs without the volume at %s: its name or its subpath leads out of it", service, v.Target)
+		return false
+	}
+	config := r.project.Volumes[v.Source]
+	switch device := config.DriverOpts["device"]; {
+	case filepath.IsAbs(device) && strings.Contains(config.DriverOpts["o"], "bind"):
+		v.Source = device
+		return r.bind(volume, v, at, service)
+	case device != "" && config.DriverOpts["type"] != "tmpfs", config.Driver != "" && config.Driver != "local":
+		r.note(at, "The volume %s is a folder on this machine, not the storage that its driver offers", v.Source)
+	}
+	volume.Name = v.Source
+	return true
+}
+
+// fileMounts returns the secrets and configs that are files of the project. They are mounted, so that edits are seen.
+func (r *reader) fileMounts(s types.ServiceConfig) []project.Volume {
+	var list []project.Volume
+	add := func(object types.FileObjectConfig, target string) {
+		if r.inProject(object.File) {
+			list = append(list, project.Volume{Target: target, Source: project.Resolve(object.File), ReadOnly: true})
+		}
+	}
+	for _, secret := range s.Secrets {
+		add(types.FileObjectConfig(r.project.Secrets[secret.Source]), secretTarget(secret))
+	}
+	for _, config := range s.Configs {
+		add(types.FileObjectConfig(r.project.Configs[config.Source]), configTarget(config))
+	}
+	return list
+}
+
+// lastOfEachTarget removes volumes that a later one covers, as Docker Compose does.
+func lastOfEachTarget(volumes []project.Volume) []project.Volume {
+	var kept []project.Volume
+	for i, v := range volumes {
+		same := func(later project.Volume) bool { return filepath.Clean(later.Target) == filepath.Clean(v.Target) }
+		if !slices.ContainsFunc(volumes[i+1:], same) {
+			kept = append(kept, v)
+		}
+	}
+	return kept
+}
+
+// sizeOption returns the size in the options of a tmpfs, such as "size=64m,mode=1777".
+func sizeOption(options string) int64 {
+	for option := range strings.SplitSeq(options, ",") {
+		if text, found := strings.CutPrefix(option, "size="); found {
+			if size, err := units.RAMInBytes(text); err == nil {
+				return size
+			}
+			size, _ := strconv.ParseInt(text, 10, 64)
+			return size
+		}
+	}
+	return 0
+}
+
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return err == nil
+}
+
+// relative returns a path as the user knows it.
+func (r *reader) relative(file string) string {
+	if project.Within(r.root, file) {
+		if name, err := filepath.Rel(r.root, file); err == nil {
+			return name
+		}
+	}
+	return file
+}

@@ -1,0 +1,105 @@
+package detect
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+const (
+	springPOM = `<project><parent><artifactId>spring-boot-starter-parent</artifactId><version>3.5.8</version></parent>
+<artifactId>shop-api</artifactId><dependencies>
+<dependency><artifactId>spring-boot-starter-actuator</artifactId></dependency></dependencies></project>`
+	springMainClass = "@SpringBootApplication class Main {}"
+)
+
+func find(t *testing.T, files map[string]string) (Found, string) {
+	t.Helper()
+	root := write(t, files)
+	found, err := Find(root)
+	require.NoError(t, err)
+	return found, root
+}
+
+func TestCompare_BuildsAJarThatDoesNotExist(t *testing.T) {
+	files := map[string]string{
+		"pom.xml": springPOM, "src/main/java/Main.java": springMainClass,
+		"Dockerfile": "FROM eclipse-temurin:21-jre\nENV SPRING_PROFILES_ACTIVE=docker\n" +
+			"COPY target/a.jar a.jar\nCMD java -jar a.jar\n",
+	}
+	found, root := find(t, files)
+	stack := project.Stack{Apps: []project.App{
+		{Name: "api", Kind: project.KindDockerfile, Path: root, Dockerfile: "Dockerfile"},
+	}}
+	c := found.Compare("compose.yaml", stack)
+	require.Len(t, c.Fixes, 1)
+	require.Equal(t, project.App{
+		Name: "api", Kind: project.KindSpringBoot, Env: map[string]string{"SPRING_PROFILES_ACTIVE": "docker"},
+	}, c.Fixes[0].App)
+
+	files["target/a.jar"] = "built"
+	found, root = find(t, files)
+	stack.Apps[0].Path = root
+	require.Empty(t, found.Compare("compose.yaml", stack).Fixes, "the Dockerfile can be built")
+}
+
+func TestCompare_ReturnsAppsIfTheComposeFileHasOnlyTheirTools(t *testing.T) {
+	found, root := find(t, map[string]string{
+		"api/package.json": server, "seed/Dockerfile": "FROM node\nCMD node .\n",
+		"compose.yaml": "services: {db: {image: postgres}, seeder: {build: seed, profiles: [seed]}}",
+	})
+	mail := project.App{Name: "mail", Kind: project.KindImage, Image: "mailpit", HostPort: 3000}
+	c := found.Compare("compose.yaml", project.Stack{Apps: []project.App{mail}})
+	require.Len(t, c.Missing, 1)
+	require.Equal(t, filepath.Join(root, "api"), c.Missing[0].Path)
+	require.Equal(t, 3001, c.Missing[0].HostPort, "mail has 3000")
+
+	web := project.App{Name: "web", Kind: project.KindDockerfile, Path: filepath.Join(root, "seed")}
+	c = found.Compare("compose.yaml", project.Stack{Apps: []project.App{web}})
+	require.Empty(t, c.Missing)
+	require.Equal(t, []string{"api"}, c.Others)
+}
+
+// An example is for an app on this machine, where the services publish their ports.
+func TestLeadToServices(t *testing.T) {
+	env := map[string]string{
+		"SMTP_HOST": "localhost", "SMTP_PORT": "1025", "S3_URL": "http://localhost:9001/files",
+		"APP_URL": "http://localhost:3000", "DB": "postgres://u:p@127.0.0.1:5433/shop",
+	}
+	leadToServices(env, project.Stack{
+		Apps: []project.App{
+			{Name: "mail", Port: 1025, HostPort: 1025},
+			{Name: "s3", Container: &project.Container{Ports: []project.Port{{Port: 9000, HostPort: 9001}}}},
+		},
+		Postgres: &project.Database{Aliases: []string{"db"}, Port: 5433},
+	})
+	require.Equal(t, map[string]string{
+		"SMTP_HOST": "mail", "SMTP_PORT": "1025", "S3_URL": "http://s3:9000/files", "APP_URL": "http://localhost:3000",
+		"DB": "postgres://u:p@db:5432/shop",
+	}, env)
+}
+
+func TestCompare_FindsDockerfilesThatHaveMoved(t *testing.T) {
+	found, root := find(t, map[string]string{
+		"pom.xml": springPOM, "src/main/java/Main.java": springMainClass,
+		"package.json":          `{"dependencies": {"next": "15"}, "scripts": {"build": "next", "start": "next start"}}`,
+		"docker/Dockerfile":     "FROM maven:3\nCOPY pom.xml .\nCOPY src src\nRUN mvn package\nCMD java -jar target/a.jar\n",
+		"docker/web.Dockerfile": "FROM node:22\nCOPY package.json .\nRUN npm install\nCMD npm start\n",
+	})
+	app := func(name, variable string) project.App {
+		return project.App{
+			Name: name, Kind: project.KindDockerfile, Path: root, Dockerfile: "Dockerfile." + name,
+			Env: map[string]string{variable: "x"},
+		}
+	}
+	fixes := found.Compare("compose.yaml", project.Stack{Apps: []project.App{
+		app("server", "SPRING_PROFILES_ACTIVE"), app("site", "NEXT_PUBLIC_URL"), app("unclear", "OTHER"),
+	}}).Fixes
+	require.Len(t, fixes, 2)
+	require.Equal(t, []string{"docker/Dockerfile", "docker/web.Dockerfile"},
+		[]string{fixes[0].Dockerfile, fixes[1].Dockerfile})
+	require.Equal(t, map[string]string{"dockerfile": "Dockerfile.server does not exist"}, fixes[0].Origins)
+}

@@ -1,0 +1,225 @@
+// Package detect finds the applications of a repository in its files. It runs no program and needs no network.
+package detect
+
+import (
+	"fmt"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Found is what a repository contains.
+type Found struct {
+	// Compose are the Compose files, the most suitable one first. They are relative to the root.
+	Compose []string
+	// Services are the applications that can be built.
+	Services []Service
+	// Notes are about applications that cannot run, and about variables that the user has to set.
+	Notes []project.Note
+
+	tree    *tree
+	modules []module
+	recipes []recipe
+}
+
+// Service is an application with the places of its facts.
+type Service struct {
+	project.App
+	// Origins maps keys of pawskind.yaml, such as port, to the place where the value was found.
+	Origins map[string]string
+
+	module *module
+}
+
+// Find returns the applications of a repository. Its paths are absolute.
+func Find(root string) (Found, error) {
+	root, err := filepath.Abs(root)
+	if err != nil {
+		return Found{}, problem.New(problem.FileFailed, "cannot find the folder %s", root).Because(err)
+	}
+	t, err := readTree(root)
+	if err != nil {
+		return Found{}, problem.New(problem.FileFailed, "cannot read %s", root).Because(err)
+	}
+	f := Found{tree: t, Compose: t.composeFiles()}
+	f.modules = t.modules()
+	recipes, others := withoutRepeats(t.recipes(f.modules))
+	f.recipes = recipes
+	f.Notes = f.noteSites()
+	if len(others) > 0 {
+		f.Notes = append(f.Notes, project.Note{Text: "These Dockerfiles are not used, because they seem to build " +
+			"the same server again, or a package: " + shorten(others)})
+	}
+	f.addServices()
+	f.name()
+	for i := range f.Services {
+		f.connect(&f.Services[i])
+		f.noteLocalLines(f.Services[i])
+		if s := f.Services[i]; s.Port > 0 && s.Origins["port"] == "" {
+			s.Origins["port"] = "a guess: the usual one"
+		}
+	}
+	publish(f.Services, nil)
+	return f, nil
+}
+
+// Stack returns the applications, and the databases for which they have a client.
+func (f Found) Stack() project.Stack {
+	s := project.Stack{Notes: f.Notes}
+	for _, service := range f.Services {
+		s.Apps = append(s.Apps, service.App)
+		if slices.Contains(service.DependsOn, "postgres") {
+			s.Postgres = &project.Database{}
+		}
+		if slices.Contains(service.DependsOn, "redis") {
+			s.Redis = &project.Database{}
+		}
+	}
+	return s
+}
+
+// addServices adds a service for each Dockerfile and for each module that has none.
+func (f *Found) addServices() {
+	var packed []*module
+	for _, r := range f.recipes {
+		if needsBuild(r.content) {
+			continue // the recipes of pawskind compile the module, too
+		}
+		packed = append(packed, r.module)
+		if r.module != nil && r.module.isServer() {
+			r.module = nil // the Dockerfile says how it starts
+		}
+		s := f.service(r.module)
+		file, _ := filepath.Rel(filepath.FromSlash(r.context), filepath.FromSlash(r.file))
+		s.Kind, s.Path, s.Dockerfile = project.KindDockerfile, filepath.Join(f.tree.root, r.context), file
+		s.Origins["kind"] = r.file
+		if port, line := stagePort(r.stage); port > 0 && s.Origins["port"] == "" {
+			s.Port, s.Origins["port"] = port, place{r.file, line}.String()
+		}
+		if r.module == nil {
+			s.DependsOn = f.tree.databases(r.context)
+		}
+		f.Services = append(f.Services, s)
+	}
+	for i := range f.modules {
+		m := &f.modules[i]
+		if slices.Contains(packed, m) {
+			continue
+		}
+		s := f.service(m)
+		if command := m.pkg.devServer(); command != nil {
+			s.Command, s.Origins["command"] = command, "it has only a script for development"
+		}
+		f.Services = append(f.Services, s)
+	}
+}
+
+// service returns the service of a module, which can be nil.
+func (f *Found) service(m *module) Service {
+	s := Service{App: project.App{Env: map[string]string{}}, Origins: map[string]string{}, module: m}
+	if m == nil {
+		return s
+	}
+	s.Kind, s.Path, s.DependsOn = m.kind, filepath.Join(f.tree.root, m.folder), slices.Clone(m.needs)
+	s.Origins["kind"] = m.marker
+	port, at := f.tree.port(*m, nil)
+	s.Port = port
+	if at.File != "" {
+		s.Origins["port"] = at.String()
+	}
+	s.Health = f.tree.health(*m, nil)
+	for name, value := range packedEnvironment(f.recipes, m) {
+		s.Env[name] = value
+	}
+	return s
+}
+
+// String returns the place as file:line.
+func (p place) String() string { return fmt.Sprintf("%s:%d", p.File, p.Line) }
+
+// name gives each service a name of its own: that of its Dockerfile or folder.
+func (f *Found) name() {
+	var names []string
+	for i := range f.Services {
+		s := &f.Services[i]
+		name := f.nameOf(*s)
+		if slices.Contains(names, name) {
+			name = project.ValidName(filepath.Base(filepath.Dir(s.Path)) + "-" + name)
+		}
+		for n := 2; slices.Contains(names, name); n++ {
+			name = fmt.Sprintf("%s-%d", strings.TrimRight(name, "-0123456789"), n)
+		}
+		s.Name = name
+		names = append(names, name)
+	}
+}
+
+func (f *Found) nameOf(s Service) string {
+	if match := dockerfileName.FindStringSubmatch(filepath.Base(s.Dockerfile)); s.Dockerfile != "" && match != nil {
+		if qualifier := match[1] + match[2]; qualifier != "" && !release.MatchString(qualifier) {
+			return project.ValidName(qualifier)
+		}
+	}
+	folder := s.Path
+	if s.module != nil {
+		folder = filepath.Join(f.tree.root, s.module.folder)
+	} else if at := path.Dir(path.Join(f.relative(s.Path), filepath.ToSlash(s.Dockerfile))); f.tree.hasSources(at) {
+		folder = filepath.Join(f.tree.root, at)
+	}
+	if folder != f.tree.root || len(f.Services) == 1 {
+		return project.ValidName(filepath.Base(folder))
+	}
+	switch {
+	case s.module == nil:
+		return project.ValidName(filepath.Base(folder))
+	case s.module.kind == project.KindNextJS:
+		return "frontend"
+	}
+	return "backend"
+}
+
+// folderName returns the name of a folder of the repository, also for its root.
+func folderName(root, folder string) string { return filepath.Base(filepath.Join(root, folder)) }
+
+// publish gives each service a port of its own on the host, such as 8080 for port 80.
+func publish(services []Service, taken []int) {
+	for i := range services {
+		s := &services[i]
+		if s.Port == 0 {
+			continue
+		}
+		s.HostPort = s.Port
+		if s.HostPort < 1024 {
+			s.HostPort += 8000
+		}
+		for slices.Contains(taken, s.HostPort) {
+			s.HostPort++
+		}
+		taken = append(taken, s.HostPort)
+		for name, value := range s.Env {
+			if ownAddress.MatchString(name) {
+				s.Env[name] = origin.ReplaceAllString(value, fmt.Sprintf("http://localhost:%d", s.HostPort))
+			}
+		}
+	}
+}
+
+// ownAddress matches variables with the application's own address, for example for the way back from a login.
+var (
+	ownAddress = regexp.MustCompile(`^(NEXT|BETTER_)?AUTH_URL$`)
+	origin     = regexp.MustCompile(`^https?://[^/]+`)
+)
+
+// relative returns a path of the repository with slashes.
+func (f Found) relative(file string) string {
+	name, err := filepath.Rel(f.tree.root, file)
+	if err != nil {
+		return file
+	}
+	return path.Clean(filepath.ToSlash(name))
+}

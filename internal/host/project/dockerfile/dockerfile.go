@@ -1,0 +1,268 @@
+// Package dockerfile reads what a Dockerfile says about an application: its stages, ports and sources.
+package dockerfile
+
+import (
+	"encoding/json"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+)
+
+// File is a parsed Dockerfile.
+type File struct {
+	Stages []Stage
+}
+
+// Stage is the part of a Dockerfile that begins with FROM.
+type Stage struct {
+	// Name is the name after AS, in lower case. It can be empty.
+	Name string
+	// Base is an image or the name of an earlier stage. Build arguments in it have their defaults.
+	Base string
+	Line int
+	// Ports are the ports of EXPOSE.
+	Ports []Port
+	// Env are the variables of ENV.
+	Env map[string]string
+	// Command is the text of ENTRYPOINT and CMD. It is empty if the stage has neither.
+	Command string
+	// CommandLine is the line of the last of them.
+	CommandLine int
+	// Entrypoint is the text of ENTRYPOINT alone.
+	Entrypoint string
+	// Copies are the files and folders of the build context that COPY and ADD read.
+	Copies []Copy
+}
+
+// Copy is a COPY or ADD of local files.
+type Copy struct {
+	Sources []string
+	Target  string
+}
+
+// Port is a port of EXPOSE with its line.
+type Port struct {
+	Number, Line int
+}
+
+// Parse reads the instructions that describe an application. It skips what it does not understand.
+func Parse(content string) File {
+	var f File
+	args := map[string]string{}
+	for _, in := range Instructions(content) {
+		if in.Name == "FROM" {
+			f.Stages = append(f.Stages, from(in, args))
+			continue
+		}
+		if len(f.Stages) == 0 {
+			if in.Name == "ARG" {
+				name, value, _ := strings.Cut(in.Text, "=")
+				args[strings.TrimSpace(name)] = unquote(value)
+			}
+			continue
+		}
+		f.Stages[len(f.Stages)-1].add(in, args)
+	}
+	return f
+}
+
+// Find returns the stage with this name, or the last one if the name is empty. It includes what the stage inherits from
+// earlier stages.
+func (f File) Find(name string) (Stage, bool) {
+	for i, s := range slices.Backward(f.Stages) {
+		if name != "" && !strings.EqualFold(s.Name, name) && strconv.Itoa(i) != name {
+			continue
+		}
+		return f.inherit(i), true
+	}
+	return Stage{}, false
+}
+
+// inherit completes a stage with what it has from its base.
+func (f File) inherit(index int) Stage {
+	s := f.Stages[index]
+	for i, base := range f.Stages[:index] {
+		if base.Name == "" || !strings.EqualFold(base.Name, s.Base) {
+			continue
+		}
+		base = f.inherit(i)
+		s.Base = base.Base
+		if s.Command == "" {
+			s.Command, s.CommandLine = base.Command, base.CommandLine
+		}
+		if s.Entrypoint == "" {
+			s.Entrypoint = base.Entrypoint
+		}
+		if len(s.Ports) == 0 {
+			s.Ports = base.Ports
+		}
+		env := map[string]string{}
+		for _, values := range []map[string]string{base.Env, s.Env} {
+			for key, value := range values {
+				env[key] = value
+			}
+		}
+		s.Env = env
+	}
+	return s
+}
+
+// Sources returns the paths of the build context that the stages read, without duplicates.
+func (f File) Sources() []string {
+	var all []string
+	for _, s := range f.Stages {
+		for _, c := range s.Copies {
+			for _, source := range c.Sources {
+				if !slices.Contains(all, source) {
+					all = append(all, source)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// Missing returns the first source of a COPY that the build context lacks, or "". As for docker build, a pattern may
+// match nothing if another source of its COPY exists.
+func (f File) Missing(context string) string {
+	for _, s := range f.Stages {
+		for _, c := range s.Copies {
+			any, missing := false, ""
+			for _, source := range c.Sources {
+				found, err := confined.Glob(context, source)
+				switch {
+				case err != nil || len(found) > 0:
+					any = true
+				case !strings.ContainsAny(source, "*?["):
+					return source
+				default:
+					missing = source
+				}
+			}
+			if !any && missing != "" {
+				return missing
+			}
+		}
+	}
+	return ""
+}
+
+func from(in Instruction, args map[string]string) Stage {
+	words := withoutFlags(strings.Fields(in.Text))
+	s := Stage{Line: in.Line, Env: map[string]string{}}
+	if len(words) > 0 {
+		s.Base = expand(unquote(words[0]), args)
+	}
+	if len(words) > 2 && strings.EqualFold(words[1], "AS") {
+		s.Name = strings.ToLower(words[2])
+	}
+	return s
+}
+
+func (s *Stage) add(in Instruction, args map[string]string) {
+	switch in.Name {
+	case "CMD", "ENTRYPOINT":
+		s.Command, s.CommandLine = strings.TrimSpace(s.Command+" "+in.Text), in.Line
+		if in.Name == "ENTRYPOINT" {
+			s.Entrypoint = in.Text
+		}
+	case "EXPOSE":
+		for _, word := range strings.Fields(in.Text) {
+			number, protocol, _ := strings.Cut(expand(expand(word, s.Env), args), "/")
+			if port, err := strconv.Atoi(number); err == nil && protocol != "udp" {
+				s.Ports = append(s.Ports, Port{port, in.Line})
+			}
+		}
+	case "ENV":
+		for key, value := range variables(in.Text) {
+			s.Env[key] = expand(expand(value, s.Env), args)
+		}
+	case "ARG":
+		if name, value, found := strings.Cut(in.Text, "="); found {
+			s.Env[strings.TrimSpace(name)] = unquote(value)
+		}
+	case "COPY", "ADD":
+		if c := local(expand(expand(in.Text, s.Env), args)); len(c.Sources) > 0 {
+			s.Copies = append(s.Copies, c)
+		}
+	}
+}
+
+// local returns what COPY or ADD reads from the build context.
+func local(text string) Copy {
+	words := strings.Fields(text)
+	for _, word := range words {
+		if strings.HasPrefix(word, "--from=") {
+			return Copy{}
+		}
+	}
+	words = withoutFlags(words)
+	if len(words) > 0 && strings.HasPrefix(words[0], "[") {
+		var list []string
+		if json.Unmarshal([]byte(strings.Join(words, " ")), &list) == nil {
+			words = list
+		}
+	}
+	if len(words) < 2 {
+		return Copy{}
+	}
+	c := Copy{Target: unquote(words[len(words)-1])}
+	for _, word := range words[:len(words)-1] {
+		word = unquote(word)
+		if strings.Contains(word, "://") || strings.HasPrefix(word, "git@") || strings.HasPrefix(word, "<<") {
+			continue
+		}
+		c.Sources = append(c.Sources, path.Clean(strings.TrimPrefix(word, "/")))
+	}
+	return c
+}
+
+func withoutFlags(words []string) []string {
+	for len(words) > 0 && strings.HasPrefix(words[0], "--") {
+		words = words[1:]
+	}
+	return words
+}
+
+var assignment = regexp.MustCompile(`([A-Za-z_][A-Za-z0-9_]*)=("(?:[^"\\]|\\.)*"|'[^']*'|\S*)`)
+
+// variables reads both forms of ENV: KEY=VALUE ... and KEY VALUE.
+func variables(text string) map[string]string {
+	env := map[string]string{}
+	first, rest, _ := strings.Cut(text, " ")
+	if !strings.Contains(first, "=") {
+		env[first] = strings.TrimSpace(rest)
+		return env
+	}
+	for _, match := range assignment.FindAllStringSubmatch(text, -1) {
+		env[match[1]] = unquote(match[2])
+	}
+	return env
+}
+
+var reference = regexp.MustCompile(`\$(?:([A-Za-z_][A-Za-z0-9_]*)|\{([A-Za-z_][A-Za-z0-9_]*)(?::?-([^}]*))?\})`)
+
+func expand(text string, values map[string]string) string {
+	return reference.ReplaceAllStringFunc(text, func(whole string) string {
+		match := reference.FindStringSubmatch(whole)
+		if value, found := values[match[1]+match[2]]; found {
+			return value
+		}
+		if match[3] != "" {
+			return match[3]
+		}
+		return whole
+	})
+}
+
+func unquote(text string) string {
+	text = strings.TrimSpace(text)
+	if len(text) > 1 && (text[0] == '"' || text[0] == '\'') && text[len(text)-1] == text[0] {
+		return text[1 : len(text)-1]
+	}
+	return text
+}

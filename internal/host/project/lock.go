@@ -1,0 +1,55 @@
+package project
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Prepare creates the folder of local files. Only the user can read it, and git ignores it.
+func (c *Config) Prepare() error {
+	if err := confined.MkdirAll(c.Local(), 0o700); err != nil {
+		return problem.New(problem.FileFailed, "cannot create %s", c.Local()).Because(err)
+	}
+	ignore := filepath.Join(c.Local(), ".gitignore")
+	if _, err := os.Stat(ignore); err == nil {
+		return nil
+	}
+	if err := confined.WriteFile(ignore, []byte("*\n"), 0o644); err != nil {
+		return problem.New(problem.FileFailed, "cannot write %s", ignore).Because(err)
+	}
+	return nil
+}
+
+// Lock blocks other commands that change the project until unlock is called or the process ends.
+func (c *Config) Lock() (unlock func(), err error) {
+	if err := c.Prepare(); err != nil {
+		return nil, err
+	}
+	name := filepath.Join(c.Local(), "lock")
+	file, err := confined.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return nil, problem.New(problem.FileFailed, "cannot open %s", name).Because(err)
+	}
+	if err := syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB); err != nil {
+		holder, _ := confined.ReadFile(name)
+		_ = file.Close()
+		if errors.Is(err, syscall.EWOULDBLOCK) {
+			return nil, problem.New(
+				problem.Busy,
+				"another pawskind (process %s) is changing this project",
+				strings.TrimSpace(string(holder)),
+			)
+		}
+		return nil, problem.New(problem.FileFailed, "cannot lock %s", name).Because(err)
+	}
+	_ = file.Truncate(0)
+	_, _ = fmt.Fprintf(file, "%d\n", os.Getpid())
+	return func() { _ = file.Close() }, nil
+}

@@ -1,0 +1,117 @@
+// Package snapshotstore keeps copies of a cluster's data: the state of all databases at one instant.
+package snapshotstore
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+)
+
+// Snapshot is a copy of a cluster's data.
+type Snapshot struct {
+	Name string    `json:"name"`
+	Time time.Time `json:"time"`
+	// Bytes is the use of the disk. It is 0 for data that a restore has replaced.
+	Bytes int64 `json:"bytes,omitempty"`
+	// Frozen is how long the databases were frozen, in seconds.
+	Frozen float64 `json:"frozenSeconds,omitempty"`
+}
+
+const beforeRestore = "before-restore-"
+
+// BeforeRestore returns the name of the snapshot that gets the data which a restore replaces.
+func BeforeRestore(now time.Time) string { return beforeRestore + now.Format("2006-01-02-150405") }
+
+// Undoes reports whether the snapshot has the data that a restore has replaced.
+func (s Snapshot) Undoes() bool { return s.Bytes == 0 && strings.HasPrefix(s.Name, beforeRestore) }
+
+// Saved reports whether the user has saved the snapshot, not a restore or a change of the git branch.
+func (s Snapshot) Saved() bool { return s.Bytes > 0 && !strings.HasPrefix(s.Name, Branch) }
+
+// Store is the folder with the snapshots of one cluster. Each is a folder with the data and a description, which is
+// written last.
+type Store struct{ Folder string }
+
+// The descriptions of a snapshot without and with files that are links to each other. Versions that would restore the
+// links, too, do not know the second one.
+const (
+	description       = "snapshot.json"
+	sharedDescription = "snapshot-2.json"
+)
+
+// SecretsFile is the name of the file in the data that has its secrets. The databases know no others.
+const SecretsFile = "secrets.env"
+
+var validName = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{0,62}$`)
+
+// ValidName reports whether a snapshot can have this name.
+func ValidName(name string) bool { return validName.MatchString(name) }
+
+// Path returns the folder of a snapshot.
+func (s Store) Path(name string) string { return filepath.Join(s.Folder, name) }
+
+// Data returns the folder with the data of a snapshot.
+func (s Store) Data(name string) string { return filepath.Join(s.Path(name), "data") }
+
+// Temporary is the name of a snapshot from which a backup is made. It is not listed.
+const Temporary = ".backup"
+
+// List returns the complete snapshots, the newest first.
+func (s Store) List() ([]Snapshot, error) {
+	entries, err := os.ReadDir(s.Folder)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	list := []Snapshot{}
+	for _, entry := range entries {
+		var one Snapshot
+		content, err := confined.ReadFile(s.description(entry.Name()))
+		if err == nil && json.Unmarshal(content, &one) == nil && one.Name == entry.Name() && one.Name != Temporary {
+			list = append(list, one)
+		}
+	}
+	slices.SortFunc(list, func(a, b Snapshot) int { return b.Time.Compare(a.Time) })
+	return list, nil
+}
+
+// description returns the file with the description of a snapshot.
+func (s Store) description(folder string) string {
+	shared := filepath.Join(s.Path(folder), sharedDescription)
+	if _, err := os.Stat(shared); err == nil {
+		return shared
+	}
+	return filepath.Join(s.Path(folder), description)
+}
+
+// Complete writes the description of a snapshot into the folder that has its data.
+func (s Store) Complete(one Snapshot, folder string) error {
+	content, err := json.Marshal(one)
+	if err != nil {
+		return err
+	}
+	return confined.WriteFile(s.description(folder), append(content, '\n'), 0o600)
+}
+
+// Create creates the store's folder. Git ignores it, because the data includes passwords.
+func (s Store) Create() error {
+	if err := confined.MkdirAll(s.Folder, 0o700); err != nil {
+		return err
+	}
+	return confined.WriteFile(filepath.Join(s.Folder, ".gitignore"), []byte("*\n"), 0o600)
+}
+
+// RemoveEmpty removes the store's folder if it has no snapshots.
+func (s Store) RemoveEmpty() {
+	if list, err := os.ReadDir(s.Folder); err == nil && len(list) == 1 && list[0].Name() == ".gitignore" {
+		_ = confined.RemoveAll(s.Folder)
+		_ = confined.Remove(filepath.Dir(s.Folder))
+	}
+}

@@ -1,0 +1,121 @@
+package workspace
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/project/compose"
+	"github.com/paws360/pawskind/internal/host/project/detect"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Desired returns the project's PawsEnvironment. It reads the Compose file once for each command.
+func (w *Workspace) Desired(ctx context.Context) (*v1alpha1.PawsEnvironment, error) {
+	if w.Config.Stack == nil {
+		stack, err := ReadStack(ctx, w.Config)
+		if err != nil {
+			return nil, err
+		}
+		w.Config.Stack = &stack
+		if joined, _ := w.Config.Joined(); joined == nil && w.Config.File == "" && compose.Exists(w.Config.Root) {
+			w.Notify("This folder has a Compose file, but no %s: only databases run. To run its services: pawskind init",
+				project.File)
+		}
+		if err := w.Config.ChoosePorts(); err != nil {
+			return nil, err
+		}
+	}
+	return kube.Environment(w.Config)
+}
+
+// ReadStack reads what the project's files declare.
+func ReadStack(ctx context.Context, config *project.Config) (project.Stack, error) {
+	var stack project.Stack
+	joined, err := config.Joined()
+	if err != nil {
+		return stack, err
+	}
+	if joined != nil {
+		stack, err = compose.ReadWith(ctx, config.Root, joined.File, config.ComposeOptions,
+			compose.Databases{Choices: config.Databases, Joined: joined.Name})
+		if err == nil && stack.Postgres == nil && stack.Redis == nil {
+			err = problem.New(problem.ComposeInvalid, "%s has no database that pawskind can replace", joined.File)
+		}
+		for _, app := range config.Apps {
+			if _, known := stack.Staying[app.Name]; !known && !slices.Contains(stack.Replaced, app.Name) {
+				stack.Notes = append(stack.Notes, project.Note{
+					Text: app.Name + " does not run: only databases do, and Docker Compose does not know it",
+				})
+			}
+		}
+		stack.Notes = append(stack.Notes, kube.Notes(stack)...)
+		return stack, err
+	}
+	if config.Compose != "" {
+		file, err := filepath.Rel(config.Root, config.Compose)
+		if err != nil {
+			return stack, problem.New(problem.ComposeInvalid, "cannot find %s", config.Compose).Because(err)
+		}
+		if stack, err = compose.ReadWith(ctx, config.Root, file, config.ComposeOptions, compose.Databases{
+			Choices: config.Databases,
+			Stored:  kube.StoredDatabases(cmp.Or(config.ShapeOf, config.ClusterData()), config.Namespace),
+		}); err != nil {
+			return stack, err
+		}
+		for i := range stack.Apps {
+			// A failed health check has no effect on a Compose service. Here it would make the app unreachable, and a
+			// check that includes the database would do so in each failover.
+			stack.Apps[i].Drill, stack.Apps[i].Health = stack.Apps[i].Health, ""
+		}
+	}
+	onlyDatabases := config.File != "" && config.Compose == "" && len(config.Apps) == 0
+	if file := compose.Find(config.Root); file != "" && onlyDatabases {
+		stack.Notes = append(stack.Notes, project.Note{
+			File: file, Text: "It is not used, so only databases run. Add to " + project.File + ": compose: " + file,
+		})
+	}
+	stack = config.Hide(stack.Merge(config.Apps))
+	stack.Notes = append(stack.Notes, kube.Notes(stack)...)
+	for i := range stack.Apps {
+		if err := completeKind(&stack.Apps[i]); err != nil {
+			return stack, err
+		}
+	}
+	return stack, nil
+}
+
+// completeKind finds out how an app without a kind is built.
+func completeKind(app *project.App) error {
+	if app.Kind != "" {
+		return nil
+	}
+	if app.Path == "" {
+		app.Kind = project.KindImage
+		return nil
+	}
+	if _, err := os.Stat(filepath.Join(app.Path, cmp.Or(app.Dockerfile, "Dockerfile"))); err == nil {
+		app.Kind = project.KindDockerfile
+		return nil
+	}
+	found, err := detect.Find(app.Path)
+	if err != nil {
+		return err
+	}
+	for _, s := range found.Services {
+		if s.Path == app.Path {
+			app.Kind = s.Kind
+			if len(app.Command) == 0 {
+				app.Command = s.Command
+			}
+			return nil
+		}
+	}
+	return problem.New(problem.NoApplication, "app %s has neither a Dockerfile nor a known kind of sources in %s",
+		app.Name, project.Relative(app.Path)).Do("Set kind for it in pawskind.yaml, or write a Dockerfile")
+}

@@ -1,0 +1,27 @@
+package workspace
+
+import (
+	"context"
+	"io"
+
+	"github.com/paws360/pawskind/internal/host/cluster"
+)
+
+// Exec is a command in a pod of the environment.
+type Exec struct {
+	Pod     string
+	Command []string
+	// In and Out can be nil.
+	In  io.Reader
+	Out io.Writer
+}
+
+// Exec runs a command in a pod.
+func (w *Workspace) Exec(ctx context.Context, c Exec) error {
+	e, err := w.Engine(ctx)
+	if err != nil {
+		return err
+	}
+	pod := cluster.Pod{Cluster: w.Config.Name, Namespace: w.Config.Namespace, Name: c.Pod}
+	return e.Stream(ctx, c.In, c.Out, pod.Exec([]string{"-i"}, c.Command...)...)
+}

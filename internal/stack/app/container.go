@@ -1,0 +1,295 @@
+package app
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	appsac "k8s.io/client-go/applyconfigurations/apps/v1"
+	coreac "k8s.io/client-go/applyconfigurations/core/v1"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/pods"
+)
+
+// This file renders apps that run as Docker Compose runs services. An app's container gets what its spec asks for, and
+// nothing else.
+
+const (
+	containerName = "app"
+	// keeperName is the container that keeps the pod of an app that has ended.
+	keeperName = "keeper"
+)
+
+// usualStop is how long Docker Compose waits for the end of a container.
+const usualStop = 10
+
+// containerPod returns the pod of an app with a container of its own. once is set if a Job runs it.
+func containerPod(
+	env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, start StartConfig, once bool,
+) *coreac.PodSpecApplyConfiguration {
+	c := app.Container
+	seconds := int64(usualStop)
+	if c.StopSeconds != nil {
+		seconds = *c.StopSeconds
+	}
+	spec := coreac.PodSpec().
+		WithAffinity(pods.SpreadOverNodes(env, app.Name)).
+		WithAutomountServiceAccountToken(false).
+		WithEnableServiceLinks(false).
+		WithTerminationGracePeriodSeconds(seconds).
+		WithSecurityContext(podSecurity(c))
+	if !c.Connect { // the variables of the dependencies have names that need the search domains
+		// Names with a dot are complete, as for Docker. Otherwise each would be tried with all search domains first.
+		spec.WithDNSConfig(coreac.PodDNSConfig().WithOptions(coreac.PodDNSConfigOption().WithName("ndots").WithValue("1")))
+	}
+	if c.Init {
+		spec.WithShareProcessNamespace(true)
+	}
+	if c.Hostname != "" {
+		spec.WithHostname(c.Hostname)
+	}
+	for _, h := range start.Hosts {
+		spec.WithHostAliases(coreac.HostAlias().WithIP(h.IP).WithHostnames(h.Names...))
+	}
+	for _, h := range c.Hosts {
+		spec.WithHostAliases(coreac.HostAlias().WithIP(h.Address).WithHostnames(h.Name))
+	}
+	container := appContainer(env, app)
+	for i, m := range c.Mounts {
+		name := "mount-" + strconv.Itoa(i)
+		if m.Claim != "" {
+			name = m.Claim
+		}
+		if m.Claim == "" || !hasVolume(spec, name) {
+			spec.WithVolumes(mountVolume(name, m))
+		}
+		mount := coreac.VolumeMount().WithName(name).WithMountPath(m.Path).WithReadOnly(m.ReadOnly)
+		if m.SubPath != "" {
+			mount.WithSubPath(m.SubPath)
+		}
+		container.WithVolumeMounts(mount)
+	}
+	if c.Connect { // the variables name the file with the CA certificates
+		trust, mount := pods.Trust()
+		spec.WithVolumes(trust)
+		container.WithVolumeMounts(mount)
+	}
+	for i, f := range app.Files {
+		volume, mount := files("files-"+strconv.Itoa(i), f)
+		spec.WithVolumes(volume)
+		container.WithVolumeMounts(mount)
+	}
+	if once || c.Restart == v1alpha1.RestartAlways {
+		return spec.WithContainers(container)
+	}
+	policy := corev1.ContainerRestartPolicyOnFailure
+	if c.Restart == v1alpha1.RestartNever {
+		policy = corev1.ContainerRestartPolicyNever
+	}
+	return spec.WithContainers(container.WithRestartPolicy(policy), keeper(start.KeeperImage))
+}
+
+func podSecurity(c *v1alpha1.AppContainerSpec) *coreac.PodSecurityContextApplyConfiguration {
+	context := coreac.PodSecurityContext().WithSupplementalGroups(c.Groups...)
+	if !c.Privileged {
+		context.WithSeccompProfile(coreac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.Sysctls)) {
+		context.WithSysctls(coreac.Sysctl().WithName(name).WithValue(c.Sysctls[name]))
+	}
+	return context
+}
+
+func appContainer(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec) *coreac.ContainerApplyConfiguration {
+	c := app.Container
+	security := coreac.SecurityContext().WithReadOnlyRootFilesystem(c.ReadOnly)
+	security.RunAsUser, security.RunAsGroup = c.User, c.Group
+	if c.Privileged {
+		security.WithPrivileged(true)
+	}
+	if c.NoNewPrivileges {
+		security.WithAllowPrivilegeEscalation(false)
+	}
+	if len(c.AddCapabilities)+len(c.DropCapabilities) > 0 {
+		security.WithCapabilities(coreac.Capabilities().
+			WithAdd(capabilities(c.AddCapabilities)...).WithDrop(capabilities(c.DropCapabilities)...))
+	}
+	container := coreac.Container().
+		WithName(containerName).
+		WithImage(app.Image).
+		WithCommand(literal(app.Command)...).
+		WithArgs(literal(app.Args)...).
+		WithEnv(environment(env, app)...).
+		WithSecurityContext(security).
+		WithTTY(c.TTY).
+		WithStdin(c.Stdin)
+	if app.WorkingDir != "" {
+		container.WithWorkingDir(app.WorkingDir)
+	}
+	if c.Variables != "" {
+		container.WithEnvFrom(coreac.EnvFromSource().WithSecretRef(coreac.SecretEnvSource().WithName(c.Variables)))
+	}
+	if app.Resources != nil {
+		container.WithResources(coreac.ResourceRequirements().
+			WithLimits(app.Resources.Limits).WithRequests(app.Resources.Requests))
+	}
+	if check := c.HealthCheck; check != nil {
+		interval := cmp.Or(check.IntervalSeconds, 30)
+		command := coreac.ExecAction().WithCommand(check.Command...)
+		container.
+			// Kubelet restarts a container whose startup probe fails too often. Health checks of Compose restart nothing.
+			WithStartupProbe(coreac.Probe().WithExec(command).
+				WithPeriodSeconds(min(interval, 3)).WithTimeoutSeconds(cmp.Or(check.TimeoutSeconds, 30)).
+				WithFailureThreshold(math.MaxInt32)).
+			WithReadinessProbe(coreac.Probe().WithExec(command).
+				WithPeriodSeconds(interval).WithTimeoutSeconds(cmp.Or(check.TimeoutSeconds, 30)).
+				WithFailureThreshold(cmp.Or(check.Retries, 3)))
+	}
+	if c.Probes {
+		addProbes(container, app)
+	}
+	return container
+}
+
+// literal escapes dollar signs, which Kubernetes would take for references to variables.
+func literal(words []string) []string {
+	list := make([]string, 0, len(words))
+	for _, word := range words {
+		list = append(list, strings.ReplaceAll(word, "$", "$$"))
+	}
+	return list
+}
+
+func capabilities(names []string) []corev1.Capability {
+	list := make([]corev1.Capability, 0, len(names))
+	for _, name := range names {
+		list = append(list, corev1.Capability(strings.TrimPrefix(strings.ToUpper(name), "CAP_")))
+	}
+	return list
+}
+
+func mountVolume(name string, m v1alpha1.AppMountSpec) *coreac.VolumeApplyConfiguration {
+	volume := coreac.Volume().WithName(name)
+	if m.Claim != "" {
+		return volume.WithPersistentVolumeClaim(coreac.PersistentVolumeClaimVolumeSource().WithClaimName(m.Claim))
+	}
+	empty := coreac.EmptyDirVolumeSource()
+	if m.Memory {
+		empty.WithMedium(corev1.StorageMediumMemory)
+	}
+	if m.Size != nil {
+		empty.WithSizeLimit(*m.Size)
+	}
+	return volume.WithEmptyDir(empty)
+}
+
+func hasVolume(spec *coreac.PodSpecApplyConfiguration, name string) bool {
+	for _, v := range spec.Volumes {
+		if *v.Name == name {
+			return true
+		}
+	}
+	return false
+}
+
+// keeper is a container that only waits. Kubernetes would replace a pod whose containers have all ended, and so start
+// a migration again and again.
+func keeper(image string) *coreac.ContainerApplyConfiguration {
+	return coreac.Container().
+		WithName(keeperName).
+		WithImage(image).
+		WithCommand("/pause").
+		WithSecurityContext(pods.ContainerSecurityContext().WithRunAsUser(pods.User).WithRunAsNonRoot(true)).
+		WithResources(coreac.ResourceRequirements().
+			WithRequests(corev1.ResourceList{
+				corev1.ResourceCPU: resource.MustParse("0"), corev1.ResourceMemory: resource.MustParse("2Mi"),
+			}).
+			WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("16Mi")}))
+}
+
+// containerService returns the Service of an app with a container of its own. All ports of its pods can be reached
+// under its name, also those that nobody declares, and from their start on.
+func containerService(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec) *coreac.ServiceApplyConfiguration {
+	port := cmp.Or(app.Port, undeclaredPort)
+	service := pods.Service(env, app.Name, app.Name, port, app.Expose)
+	service.WithLabels(map[string]string{naming.LabelAllPorts: "true"})
+	service.Spec.WithPublishNotReadyAddresses(true)
+	used := []v1alpha1.AppPortSpec{{Port: port}}
+	for _, p := range app.Container.Ports {
+		number := p.Port
+		if slices.ContainsFunc(used, func(u v1alpha1.AppPortSpec) bool { return u.Port == p.Port && u.UDP == p.UDP }) {
+			if p.NodePort == 0 {
+				continue
+			}
+			number = p.NodePort // the same port is published twice
+		}
+		used = append(used, v1alpha1.AppPortSpec{Port: number, UDP: p.UDP})
+		one := pods.ServicePort("tcp-"+strconv.Itoa(int(number)), number).WithTargetPort(intstr.FromInt32(p.Port))
+		if p.UDP {
+			one.WithName("udp-" + strconv.Itoa(int(number))).WithProtocol(corev1.ProtocolUDP)
+		}
+		if p.NodePort != 0 {
+			service.Spec.WithType(corev1.ServiceTypeNodePort)
+			one.WithNodePort(p.NodePort)
+		}
+		service.Spec.WithPorts(one)
+	}
+	return service
+}
+
+// undeclaredPort is the port of the Service of an app without one. Kubernetes requires a port; 9 is the one on which
+// servers discard what they receive.
+const undeclaredPort int32 = 9
+
+// recreate replaces the pods of an app like Docker Compose: the old one ends before the new one starts, because both
+// can use the same files.
+func recreate() *appsac.DeploymentStrategyApplyConfiguration {
+	return appsac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
+}
+
+// OnlyStarted reports whether a dependency of the app has to be started, but need not be ready.
+func OnlyStarted(app v1alpha1.AppSpec, dependency string) bool {
+	return app.Container != nil && slices.Contains(app.Container.Started, dependency)
+}
+
+// Ended reports whether an app has done its work and will not start again.
+func Ended(app v1alpha1.AppSpec, pod *corev1.Pod) bool {
+	end := end(app, pod)
+	return end != nil && end.ExitCode == 0 && app.Container.Restart != v1alpha1.RestartAlways
+}
+
+// failure returns how an app ended, or "" if it runs or has done its work.
+func failure(app v1alpha1.AppSpec, pod *corev1.Pod) string {
+	if end := end(app, pod); end != nil && !Ended(app, pod) {
+		return fmt.Sprintf("ended with status %d", end.ExitCode)
+	}
+	return ""
+}
+
+func end(app v1alpha1.AppSpec, pod *corev1.Pod) *corev1.ContainerStateTerminated {
+	for _, c := range pod.Status.ContainerStatuses {
+		if app.Container != nil && c.Name == containerName {
+			return c.State.Terminated
+		}
+	}
+	return nil
+}
+
+// TargetOf returns what a probe has to know of an app's pod.
+func TargetOf(app v1alpha1.AppSpec, pod *corev1.Pod) Target {
+	return Target{
+		Pod: pod.Name, IP: pod.Status.PodIP, Ready: pods.IsReady(pod),
+		Waiting:  cmp.Or(pods.Waiting(pod), failure(app, pod)),
+		Finished: Finished(app, pod) || Ended(app, pod),
+	}
+}
