@@ -34,41 +34,66 @@ linters:
           deny:
             - pkg: github.com/paws360/pawskind/internal/host/noregistry/
               desc: use the package internal/host/noregistry
-        # The local CI (internal/command/ci) could be a program of its own. Only its tests may use the operator.
-        local-ci:
+        # Imports go down only: cli, command, host, stack, member. The programs of the cluster stand on stack.
+        command:
           list-mode: lax
-          files:
-            - "**/internal/command/ci/**"
-            - "!$test"
+          files: ["**/internal/command/**", "!$test"]
           deny:
-            - pkg: github.com/paws360/pawskind/api
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/controllers
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/app
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/drill
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/etcd
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/fault
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/host/cluster
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/host/kube
-              desc: part of the operator
+            - pkg: github.com/paws360/pawskind/internal/cli
             - pkg: github.com/paws360/pawskind/internal/operator
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/patroni
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/pki
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/pods
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/stack/redis
-              desc: part of the operator
-            - pkg: github.com/paws360/pawskind/internal/roles
-              desc: part of the operator
+            - pkg: github.com/paws360/pawskind/controllers
+        host:
+          list-mode: lax
+          files: ["**/internal/host/**", "!$test"]
+          deny:
+            - pkg: github.com/paws360/pawskind/internal/cli
+            - pkg: github.com/paws360/pawskind/internal/command
+            - pkg: github.com/paws360/pawskind/internal/operator
+            - pkg: github.com/paws360/pawskind/internal/agent
+            - pkg: github.com/paws360/pawskind/internal/toolbox
+            - pkg: github.com/paws360/pawskind/controllers
+        operator:
+          list-mode: lax
+          files: ["**/internal/operator/**", "!$test", "**/controllers/*"]
+          deny:
+            - pkg: github.com/paws360/pawskind/internal/cli
+            - pkg: github.com/paws360/pawskind/internal/command
+            - pkg: github.com/paws360/pawskind/internal/host
+            - pkg: github.com/paws360/pawskind/internal/agent
+            - pkg: github.com/paws360/pawskind/internal/toolbox
+        agent:
+          list-mode: lax
+          files: ["**/internal/agent/**", "!$test"]
+          deny:
+            - pkg: github.com/paws360/pawskind/internal/cli
+            - pkg: github.com/paws360/pawskind/internal/command
+            - pkg: github.com/paws360/pawskind/internal/host
+            - pkg: github.com/paws360/pawskind/internal/operator
+            - pkg: github.com/paws360/pawskind/internal/toolbox
+        toolbox:
+          list-mode: lax
+          files: ["**/internal/toolbox/**", "!$test"]
+          deny:
+            - pkg: github.com/paws360/pawskind/internal/cli
+            - pkg: github.com/paws360/pawskind/internal/command
+            - pkg: github.com/paws360/pawskind/internal/host
+            - pkg: github.com/paws360/pawskind/internal/operator
+            - pkg: github.com/paws360/pawskind/internal/agent
+        stack:
+          list-mode: lax
+          files: ["**/internal/stack/**", "!$test"]
+          deny:
+            - pkg: github.com/paws360/pawskind/internal/cli
+            - pkg: github.com/paws360/pawskind/internal/command
+            - pkg: github.com/paws360/pawskind/internal/host
+            - pkg: github.com/paws360/pawskind/internal/operator
+            - pkg: github.com/paws360/pawskind/internal/agent
+            - pkg: github.com/paws360/pawskind/internal/toolbox
+        # A Sentinel has 100m CPU, so its program uses only the standard library.
+        member:
+          list-mode: strict
+          files: ["**/internal/member/**", "!$test"]
+          allow: [$gostd, github.com/paws360/pawskind/internal/member, github.com/paws360/pawskind/internal/naming]
     errcheck:
       exclude-functions:
         # These print text for the user. If that fails, the error cannot be shown either.

@@ -25,6 +25,7 @@ import (
 	"github.com/paws360/pawskind/internal/operator/observer"
 	"github.com/paws360/pawskind/internal/operator/queryapi"
 	"github.com/paws360/pawskind/internal/operator/selfcheck"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 )
 
 // version is set by the build.
@@ -41,7 +42,7 @@ func run() error {
 	metrics := flag.String("metrics-bind-address", ":8443", "address of the Prometheus metrics; 0 disables them")
 	secure := flag.Bool("metrics-secure", true, "serve metrics over TLS to authenticated, authorized callers only")
 	probes := flag.String("health-probe-bind-address", ":8081", "address of the manager's health probes")
-	api := flag.String("api-bind-address", fmt.Sprintf(":%d", queryapi.Port), "address of the query API")
+	api := flag.String("api-bind-address", fmt.Sprintf(":%d", operatorapi.Port), "address of the query API")
 	elect := flag.Bool("leader-elect", true, "elect one active manager")
 	namespace := flag.String(
 		"leader-election-namespace",

@@ -39,7 +39,7 @@ func main() {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	exitAfterSIGTERM(terminationLimit)
-	err := run(ctx, os.Args[1:])
+	err := cli.Run(ctx, version, os.Args[1:])
 	stop()
 	var status problem.Status
 	if errors.As(err, &status) {
@@ -57,24 +57,4 @@ func exitAfterSIGTERM(limit time.Duration) {
 		time.Sleep(limit)
 		os.Exit(problem.ExitInterrupted)
 	}()
-}
-
-// run runs the command line and prints errors.
-func run(ctx context.Context, args []string) error {
-	r := &root{ui: cli.NewUI(false)}
-	r.ui.Interrupted = ctx.Done()
-	command := r.command()
-	command.SetArgs(args)
-	err := command.ExecuteContext(ctx)
-	var status problem.Status
-	if errors.As(err, &status) { // the command has printed why
-		return err
-	}
-	if err != nil && ctx.Err() != nil && problem.Exit(err) != problem.ExitInterrupted {
-		err = problem.OrInterrupted(ctx, err)
-	}
-	if err != nil {
-		r.ui.Fail(err)
-	}
-	return err
 }

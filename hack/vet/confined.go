@@ -25,14 +25,15 @@ var fileFunctions = strings.Fields(`Chmod Chown Create CreateTemp Link Mkdir Mkd
 
 // unconfined are the folders below internal that may use them.
 var unconfined = strings.Fields(
-	"confined " +
+	"host/confined " +
 		// They run in the cluster.
-		`agent allports dockerdns drill/clients etcd fault logs member operator patroni pki podnet pods redis traces usage ` +
+		`agent member operator stack toolbox ` +
 		// They use only files of this machine and of pawskind itself.
-		`dev/jvm dev/names local/bake local/clock local/engine local/nodeimage local/platform local/preflight noregistry
-		release ` +
+		`command/dev/jvm command/dev/names command/doctor/platform command/lifecycle/clock host/engine host/images/bake
+		host/images/nodeimage host/noregistry host/preflight host/release ` +
 		// They run the repository's own commands on this machine, because the user has asked for that.
-		`ci/cache ci/runner ci/schedule ci/services ci/toolchain ci/toolkit ci/tree`)
+		`command/ci/cache command/ci/runner command/ci/schedule command/ci/services command/ci/toolchain
+		command/ci/toolkit command/ci/tree`)
 
 func checkConfinement(pass *analysis.Pass) (any, error) {
 	folder, internal := strings.CutPrefix(pass.Pkg.Path(), module+"internal/")
@@ -40,7 +41,7 @@ func checkConfinement(pass *analysis.Pass) (any, error) {
 		strings.HasSuffix(folder, "test") {
 		return nil, nil
 	}
-	free := folder != "pki/renew" && slices.ContainsFunc(unconfined, func(name string) bool {
+	free := slices.ContainsFunc(unconfined, func(name string) bool {
 		return strings.HasPrefix(folder+"/", name+"/")
 	})
 	for _, file := range pass.Files {
@@ -51,7 +52,7 @@ func checkConfinement(pass *analysis.Pass) (any, error) {
 			if name := functionOf(pass, node, "os"); !free && slices.Contains(fileFunctions, name) {
 				pass.Reportf(node.Pos(), "os.%s follows the links of a repository: use package confined", name)
 			}
-			if call, isCall := node.(*ast.CallExpr); isCall && folder != "git" && startsGit(pass, call) {
+			if call, isCall := node.(*ast.CallExpr); isCall && folder != "host/git" && startsGit(pass, call) {
 				pass.Reportf(node.Pos(), "git would run the programs of a repository: use git.Command")
 			}
 		}

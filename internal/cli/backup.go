@@ -3,14 +3,46 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/command/backup"
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/host/project"
 )
+
+func (r *root) backup() *cobra.Command {
+	var o backup.Order
+	c := &cobra.Command{
+		Use: "backup [NAME]", Args: arguments(cobra.MaximumNArgs(1)),
+		Short: "Write dumps of all databases in their own formats",
+		Long: `Writes postgres.dump, etcd.snapshot and redis.rdb into a folder of .local/backups. All of
+them have the data of the same instant, and the stack runs on meanwhile. pg_restore, etcdutl
+and redis-server can read them without pawskind.
+
+Volumes of apps are not part of it: see pawskind snapshot.`,
+		Example: `  pawskind backup
+  pawskind backup before-upgrade --verify
+  pawskind backup --keep 7 --yes`,
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			if len(args) > 0 {
+				o.Name = args[0]
+			}
+			if c.Flags().Changed("keep") && o.Newest < 1 {
+				return usageError(errors.New("--keep must be 1 or more"))
+			}
+			return app.Backup(c.Context(), o)
+		}),
+	}
+	c.Flags().BoolVar(&o.Verify, "verify", false, "restore the backup for a test, and compare all rows and keys")
+	c.Flags().BoolVar(&o.Snapshot, "snapshot", false, "also save a snapshot of the same name")
+	c.Flags().IntVar(&o.Newest, "keep", 0, "delete all but this many of the backups that have no name of their own")
+	return c
+}
 
 // Backup writes dumps of all databases as they are at one instant.
 func (a *App) Backup(ctx context.Context, o backup.Order) error {

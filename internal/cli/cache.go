@@ -12,12 +12,53 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+	"github.com/spf13/cobra"
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/command/db/cache"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
+
+func (r *root) cache() *cobra.Command {
+	c := &cobra.Command{
+		Use: "cache", Args: arguments(cobra.NoArgs), Short: "Show and delete what the apps keep in Redis",
+		Long: `Shows and deletes what the apps keep in Redis. The name of a cache is what is before ::
+in its keys, or before the last colon.`,
+	}
+	c.AddCommand(
+		&cobra.Command{
+			Use: "ls", Args: arguments(cobra.NoArgs), Short: "List the caches with their sizes and times to live",
+			Example: "  pawskind cache ls",
+			RunE:    r.call((*App).CacheLs),
+		},
+		&cobra.Command{
+			Use: "get KEY", Args: arguments(cobra.ExactArgs(1)), Short: "Show an entry",
+			Example: "  pawskind cache get courses::42",
+			RunE: r.with(
+				func(c *cobra.Command, app *App, args []string) error { return app.CacheGet(c.Context(), args[0]) },
+			),
+		},
+		&cobra.Command{
+			Use: "watch", Args: arguments(cobra.NoArgs), Short: "Show hits, misses and writes of each cache as they happen",
+			Example: "  pawskind cache watch",
+			RunE:    r.call((*App).CacheWatch),
+		},
+		&cobra.Command{
+			Use: "evict NAME", Args: arguments(cobra.ExactArgs(1)), Short: "Delete a cache or a key",
+			Example: "  pawskind cache evict courses",
+			RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+				return app.CacheEvict(c.Context(), args[0])
+			}),
+		},
+		&cobra.Command{
+			Use: "flush", Args: arguments(cobra.NoArgs), Short: "Delete all keys",
+			Example: "  pawskind cache flush",
+			RunE:    r.with(func(c *cobra.Command, app *App, _ []string) error { return app.CacheEvict(c.Context(), "") }),
+		},
+	)
+	return c
+}
 
 // CacheList is the output of cache ls.
 type CacheList struct {

@@ -10,12 +10,56 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/host/githook"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+func (r *root) ciArtifacts() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "artifacts",
+		Short: "List, copy and delete the artifacts of runs",
+		Args:  arguments(cobra.NoArgs),
+	}
+	list := &cobra.Command{
+		Use: "list", Args: arguments(cobra.NoArgs), Short: "List runs and their artifacts",
+		Example: "  pawskind ci artifacts list",
+		RunE:    r.with(func(_ *cobra.Command, app *App, _ []string) error { return app.CIArtifactsList() }),
+	}
+	var run, folder string
+	get := &cobra.Command{
+		Use: "get [ARTIFACT...]", Args: arguments(cobra.ArbitraryArgs), Short: "Copy artifacts of a run into a folder",
+		Example: "  pawskind ci artifacts get reports --to out",
+		RunE: r.with(func(_ *cobra.Command, app *App, args []string) error {
+			return app.CIArtifactsGet(run, args, folder)
+		}),
+	}
+	get.Flags().StringVar(&run, "run", "", "number of the run (default: the newest)")
+	get.Flags().StringVar(&folder, "to", "", "folder to copy to (default: artifacts-RUN)")
+	_ = get.RegisterFlagCompletionFunc("run", r.completeRuns)
+	clean := &cobra.Command{
+		Use: "clean [RUN...]", Args: arguments(cobra.ArbitraryArgs), Short: "Delete the named runs, or all that have ended",
+		ValidArgsFunction: r.completeRuns,
+		Example:           "  pawskind ci artifacts clean",
+		RunE: r.with(
+			func(_ *cobra.Command, app *App, args []string) error { return app.CIArtifactsClean(args) },
+		),
+	}
+	c.AddCommand(list, get, clean)
+	return c
+}
+
+func (r *root) completeRuns(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	app, err := r.app()
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return app.CIRunIDs(), cobra.ShellCompDirectiveNoFileComp
+}
 
 // CIRuns is the output of `ci artifacts list` and `clean`.
 type CIRuns struct {

@@ -1,13 +1,38 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
+
+	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/command/ci/compare"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+func (r *root) ciCompare() *cobra.Command {
+	var remote, run string
+	c := &cobra.Command{
+		Use: "compare --remote FILE", Args: arguments(cobra.NoArgs),
+		Short: "Compare a local run with a remote one",
+		Long: `Shows jobs and steps of both runs side by side. To get FILE, use:
+  gh api repos/OWNER/REPO/actions/runs/ID/jobs --paginate > remote.json
+Exit status: 1 if a job or step ended differently.`,
+		Example: "  pawskind ci compare --remote remote.json",
+		RunE: r.with(func(_ *cobra.Command, app *App, _ []string) error {
+			if remote == "" {
+				return usageError(errors.New("--remote FILE is missing"))
+			}
+			return app.CICompare(remote, run)
+		}),
+	}
+	c.Flags().StringVar(&remote, "remote", "", "file with the jobs of the remote run")
+	c.Flags().StringVar(&run, "run", "", "number of the local run (default: the newest)")
+	_ = c.RegisterFlagCompletionFunc("run", r.completeRuns)
+	return c
+}
 
 // CICompare compares a stored run with the jobs of a remote run, which the file contains. The
 // default is the newest run.

@@ -3,9 +3,25 @@ package cli
 import (
 	"context"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/host/githook"
 	"github.com/paws360/pawskind/internal/host/project"
 )
+
+func (r *root) ciInstallHook() *cobra.Command {
+	var remove bool
+	c := &cobra.Command{
+		Use: "install-hook", Args: arguments(cobra.NoArgs),
+		Short:   "Install a git hook that runs the workflows before each push",
+		Example: "  pawskind ci install-hook",
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			return app.CIInstallHook(c.Context(), remove)
+		}),
+	}
+	c.Flags().BoolVar(&remove, "remove", false, "remove the hook")
+	return c
+}
 
 // CIInstallHook installs or removes the pre-push hook.
 func (a *App) CIInstallHook(ctx context.Context, remove bool) error {

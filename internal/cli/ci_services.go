@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/paws360/pawskind/internal/command/ci/services"
+	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
@@ -16,7 +17,7 @@ import (
 func ciServices(w *workspace.Workspace, from string) *services.Provider {
 	return &services.Provider{
 		From:        from,
-		Environment: func(ctx context.Context) (services.Environment, error) { return w.Databases(ctx) },
+		Environment: func(ctx context.Context) (services.Environment, error) { return databases.Running(ctx, w) },
 		Engine: func(ctx context.Context) (*engine.Engine, error) {
 			e, err := engine.Detect(ctx, w.Config.Provider)
 			if err != nil {

@@ -5,9 +5,70 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"os"
+	"os/exec"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/paws360/pawskind/internal/command/dashboard"
+	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
+
+func (r *root) dashboard() *cobra.Command {
+	var port int
+	var browse bool
+	c := &cobra.Command{
+		Use: "dashboard", Aliases: []string{"ui"}, Args: arguments(cobra.NoArgs),
+		Short: "Open a page with the state of everything, its past, and its logs",
+		Long: `Serves a page on this machine until Ctrl-C. It shows who leads, who lags and what
+fails, and goes back to any moment of the last days. Nothing is read while no page is
+open. Other users and web sites cannot open it without the printed link.`,
+		Example: `  pawskind dashboard
+  pawskind dashboard --browser=false --port 9000`,
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			return app.Dashboard(c.Context(), dashboard.Options{
+				Root: app.Config.Root, Open: r.workspace, Command: r.pawskind(c),
+				Dial: func(ctx context.Context, w *workspace.Workspace) (*kube.Client, error) { return w.Client(ctx) },
+			}, port, browse)
+		}),
+	}
+	c.Flags().IntVar(&port, "port", dashboard.Port, "port on this machine; another address if it is in use")
+	c.Flags().BoolVar(&browse, "browser", true, "open a browser; --browser=false only prints the link")
+	return c
+}
+
+// workspace reads the project again. Its notes were printed before.
+func (r *root) workspace() (*workspace.Workspace, error) {
+	app, err := r.app()
+	if err != nil {
+		return nil, err
+	}
+	app.Notify = func(string, ...any) {}
+	return app.Workspace, nil
+}
+
+// pawskind returns a function for further commands of this program with the same project.
+func (r *root) pawskind(c *cobra.Command) func(context.Context, ...string) *exec.Cmd {
+	var project []string
+	c.InheritedFlags().Visit(func(f *pflag.Flag) {
+		switch f.Name {
+		case "config", "name", "provider", "namespace":
+			project = append(project, fmt.Sprintf("--%s=%s", f.Name, f.Value))
+		}
+	})
+	for _, setting := range r.flags.settings {
+		project = append(project, "--set="+setting)
+	}
+	return func(ctx context.Context, arguments ...string) *exec.Cmd {
+		program, err := os.Executable()
+		if err != nil {
+			program = os.Args[0]
+		}
+		return exec.CommandContext(ctx, program, append(arguments, project...)...)
+	}
+}
 
 // DashboardResult is the output of dashboard.
 type DashboardResult struct {

@@ -5,8 +5,45 @@ import (
 	"os"
 	"os/exec"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/db/migrations"
 )
+
+func (r *root) seed() *cobra.Command {
+	return &cobra.Command{
+		Use: "seed [FILE...]", Args: arguments(cobra.ArbitraryArgs),
+		Short:   "Load test data: SQL files, by default those of the apps",
+		Example: "  pawskind db seed testdata/courses.sql",
+		RunE:    r.with(func(c *cobra.Command, app *App, args []string) error { return app.Seed(c.Context(), args) }),
+	}
+}
+
+func (r *root) db() *cobra.Command {
+	var name string
+	run := &cobra.Command{
+		Use: "run -- COMMAND", Args: arguments(cobra.MinimumNArgs(1)),
+		Short: "Run a command with a migrated database of its own",
+		Long: `Creates a database with all migrations, runs the command with the variables that lead to
+it, and drops it. Several commands can run at the same time. The variables are PGHOST,
+PGUSER and so on, DATABASE_URL, and SPRING_DATASOURCE_URL.`,
+		Example: "  pawskind db run -- mvn test",
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			return app.DatabaseRun(c.Context(), name, args)
+		}),
+	}
+	run.Flags().StringVar(&name, "app", "", "the app whose migrations are meant, if several have any")
+	c := &cobra.Command{
+		Use: "db", Short: "Migrate, seed or reset the database, or get one for a command", Args: arguments(cobra.NoArgs),
+	}
+	c.AddCommand(r.migrate(), r.seed(), run, &cobra.Command{
+		Use: "reset", Args: arguments(cobra.NoArgs),
+		Short:   "Replace the project's database by a new one, with migrations and test data",
+		Example: "  pawskind db reset",
+		RunE:    r.call((*App).DatabaseReset),
+	})
+	return c
+}
 
 // Seed runs SQL files with test data, by default those that the apps name.
 func (a *App) Seed(ctx context.Context, files []string) error {

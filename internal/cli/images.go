@@ -5,10 +5,54 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/appimages"
 	"github.com/paws360/pawskind/internal/host/progress"
 )
+
+func (r *root) images() *cobra.Command {
+	c := &cobra.Command{Use: "images", Short: "List, build, load and push images", Args: arguments(cobra.NoArgs)}
+	var force bool
+	build := &cobra.Command{
+		Use: "build [IMAGE...]", Short: "Build missing images",
+		Example: "  pawskind images build etcd",
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			return app.ImagesBuild(c.Context(), args, force)
+		}),
+	}
+	build.Flags().BoolVar(&force, "force", false, "build existing images too, without the build cache")
+	c.AddCommand(
+		&cobra.Command{
+			Use: "list", Short: "Show which images exist", Args: arguments(cobra.NoArgs),
+			Example: "  pawskind images list",
+			RunE:    r.call((*App).ImagesList),
+		},
+		build,
+		&cobra.Command{
+			Use: "load", Short: "Load the environment's images into the running cluster", Args: arguments(cobra.NoArgs),
+			Example: "  pawskind images load",
+			RunE:    r.call((*App).ImagesLoad),
+		},
+		&cobra.Command{
+			Use: "push REGISTRY [IMAGE...]", Short: "Push images to a registry, for a cluster elsewhere",
+			Example: `  pawskind images push ghcr.io/me
+  pawskind images push localhost:5000 etcd redis -o json`,
+			Args: arguments(cobra.MinimumNArgs(1)), ValidArgsFunction: completeImages,
+			RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+				return app.ImagesPush(c.Context(), args[0], args[1:])
+			}),
+		},
+		r.sbom(),
+		r.imagesPull(),
+	)
+	return c
+}
+
+func completeImages(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	return ImageNames(), cobra.ShellCompDirectiveNoFileComp
+}
 
 // ImagesResult lists the images of pawskind.
 type ImagesResult struct {
@@ -83,27 +127,4 @@ func (a *App) ImagesPush(ctx context.Context, registry string, names []string) e
 		}
 		rows(out, "", table)
 	})
-}
-
-// Rebuild builds the image of an app from its sources and rolls it out. The old pods serve until the new ones are
-// ready, and no other pod restarts.
-func (a *App) Rebuild(ctx context.Context, name string) error {
-	client, env, err := a.OwnEnvironment(ctx)
-	if err != nil {
-		return err
-	}
-	if err := a.CheckRoom(ctx); err != nil {
-		return err
-	}
-	if err := a.AskConsent(ctx, a.ConfirmLoss, a.Existing(ctx, client)); err != nil {
-		return err
-	}
-	_, seconds, err := progress.During(a, func(p *progress.Progress) (any, error) {
-		return nil, appimages.All{Workspace: a.Workspace, Progress: p}.Rebuild(ctx, client, env, name)
-	})
-	if err != nil {
-		return err
-	}
-	a.Done("%s runs the new image after %.1f s.", name, seconds)
-	return nil
 }

@@ -5,9 +5,20 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/host/images/appimages"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+func (r *root) imagesPull() *cobra.Command {
+	return &cobra.Command{
+		Use: "pull", Args: arguments(cobra.NoArgs),
+		Short:   "Pull newer versions of the images that the project's files name",
+		Example: "  pawskind images pull",
+		RunE:    r.call((*App).ImagesPull),
+	}
+}
 
 // PullResult is the output of images pull.
 type PullResult struct {

@@ -8,12 +8,34 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/etcd"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 	"github.com/paws360/pawskind/internal/stack/redis"
 )
+
+func (r *root) inspect() *cobra.Command {
+	var watch bool
+	c := &cobra.Command{
+		Use: "inspect SERVICE", Args: arguments(cobra.ExactArgs(1)),
+		Short: "Show the internal state of etcd, postgres, redis or an app",
+		Long: `Shows what a debugger of the service asks for:
+  etcd      members, roles, term, size, keys by prefix
+  postgres  members, lag, history of leaders, replication slots, open transactions, locks
+  redis     servers, Sentinels, lag, memory, keys, slow commands
+  APP       pods, restarts and the answer of the readiness endpoint`,
+		Example:           "  pawskind inspect postgres --watch\n  pawskind inspect etcd -o json",
+		ValidArgsFunction: r.completeServices,
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			return app.Inspect(c.Context(), args[0], watch)
+		}),
+	}
+	c.Flags().BoolVarP(&watch, "watch", "w", false, "repeat every two seconds until Ctrl-C")
+	return c
+}
 
 // Inspect shows the internal state of a database or an app, and with watch repeatedly until the context ends.
 func (a *App) Inspect(ctx context.Context, service string, watch bool) error {

@@ -5,8 +5,50 @@ import (
 	"errors"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/logs/reader"
 )
+
+func (r *root) completeServices(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+	app, err := r.app()
+	if err != nil {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return app.Services(c.Context(), c.Name() == "logs"), cobra.ShellCompDirectiveNoFileComp
+}
+
+func (r *root) logs() *cobra.Command {
+	var o reader.Options
+	c := &cobra.Command{
+		Use: "logs [SERVICE...]", Args: arguments(cobra.ArbitraryArgs),
+		Short: "Search and follow the logs of all or some services, merged by time",
+		Long: `Shows the messages of all services in one format, including those of deleted pods and of earlier clusters.
+Elections, restarts, rotations and injected faults are marked. Messages are kept for 7 days, or up to 2 GB.`,
+		Example: `  pawskind logs patroni --tail 50
+  pawskind logs backend redis-1 -f
+  pawskind logs --grep "connection refused" --since 1h
+  pawskind logs --level error
+  pawskind logs --trace 70891c55-08f3-46de-bd37-b8654b6988f9
+  pawskind logs --query 'status:>=500 duration_ms:>200'`,
+		ValidArgsFunction: r.completeServices,
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			o.Services = args
+			return app.Logs(c.Context(), o)
+		}),
+	}
+	flags := c.Flags()
+	flags.BoolVarP(&o.Follow, "follow", "f", false, "follow new messages")
+	flags.IntVar(&o.Tail, "tail", 200, "number of the newest messages; -1 for all")
+	flags.DurationVar(&o.Since, "since", 0, "only messages newer than this, such as 10m")
+	flags.StringVarP(&o.Text, "grep", "g", "", "only messages with these words; * stands for any characters")
+	flags.StringVarP(&o.Level, "level", "l", "", "only messages of this level or worse: debug, info, warn, error, fatal")
+	flags.StringVar(&o.Trace, "trace", "", "only messages of the request with this trace id")
+	flags.StringVar(&o.Query, "query", "", "only messages that match this LogsQL expression")
+	_ = c.RegisterFlagCompletionFunc("level", cobra.FixedCompletions(
+		[]string{"debug", "info", "warn", "error", "fatal"}, cobra.ShellCompDirectiveNoFileComp))
+	return c
+}
 
 // Logs prints the messages of pods, merged by time.
 func (a *App) Logs(ctx context.Context, o reader.Options) error {

@@ -6,9 +6,32 @@ import (
 	"io"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/lifecycle/pause"
 	"github.com/paws360/pawskind/internal/host/progress"
 )
+
+func (r *root) pause() *cobra.Command {
+	return &cobra.Command{
+		Use: "pause", Args: arguments(cobra.NoArgs),
+		Short:   "Freeze the stack; it keeps its memory, but uses no CPU",
+		Example: "  pawskind pause",
+		RunE:    r.call((*App).Pause),
+	}
+}
+
+func (r *root) resume() *cobra.Command {
+	return &cobra.Command{
+		Use: "resume", Args: arguments(cobra.NoArgs),
+		Short: "Continue a paused stack, and wait until a failover would work",
+		Long: `Continues a stack that was paused, or whose machine slept. It waits until the databases accept
+writes, and until a standby would take over if a leader failed. Only members that do not recover
+by themselves are restarted.`,
+		Example: "  pawskind resume",
+		RunE:    r.call((*App).Resume),
+	}
+}
 
 // Pause freezes the stack. It keeps its memory, but uses no processor.
 func (a *App) Pause(ctx context.Context) error {

@@ -4,10 +4,26 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/drill/machine"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+func (r *root) restart() *cobra.Command {
+	return &cobra.Command{
+		Use: "restart SERVICE", Args: arguments(cobra.ExactArgs(1)),
+		Short: "Restart one service or pod, one member at a time",
+		Example: `  pawskind restart backend
+  pawskind restart patroni
+  pawskind restart redis-2`,
+		ValidArgsFunction: r.completeServices,
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			return app.Restart(c.Context(), args[0])
+		}),
+	}
+}
 
 // Restart restarts one service. Members restart one at a time, the leader last.
 func (a *App) Restart(ctx context.Context, service string) error {

@@ -5,8 +5,30 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/backup"
 )
+
+func (r *root) restore() *cobra.Command {
+	return &cobra.Command{
+		Use: "restore [NAME|FOLDER|FILE]", Args: arguments(cobra.MaximumNArgs(1)),
+		Short: "Put back a backup or a snapshot, or bring the data of another database",
+		Long: `Replaces the data of the running databases by that of a backup or a snapshot, by default
+the newest of both kinds. If both have the NAME, it takes the snapshot. A backup can be of
+another project or of an older version. The present data is kept as a snapshot, to which you
+can go back with the same command.
+
+A FILE is a dump of a database that pawskind does not run: by pg_dump, in any of its
+formats, or an RDB file of Redis. It replaces the data of that database only.`,
+		Example: `  pawskind restore
+  pawskind restore .local/backups/latest
+  docker compose exec -T db pg_dump -U shop shop > shop.sql && pawskind restore shop.sql`,
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			return app.RestoreData(c.Context(), append(args, "")[0])
+		}),
+	}
+}
 
 // RestoreData puts back a backup, a snapshot or a dump of somebody else's database.
 func (a *App) RestoreData(ctx context.Context, from string) error {

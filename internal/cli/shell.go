@@ -5,9 +5,41 @@ import (
 	"os"
 	"os/exec"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/db/shell"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+// shells returns the commands that run a database's own client in its pod.
+func (r *root) shells() []*cobra.Command {
+	var superuser bool
+	psql := &cobra.Command{
+		Use: "psql [-- ARGUMENTS]", Short: "Run psql on the PostgreSQL leader, as the apps' user",
+		Example: `  pawskind psql
+  pawskind psql -- -c 'SELECT count(*) FROM courses'
+  pawskind psql < report.sql`,
+		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
+			return app.Psql(c.Context(), superuser, args)
+		}),
+	}
+	psql.Flags().BoolVar(&superuser, "superuser", false, "connect as superuser")
+	return []*cobra.Command{
+		psql,
+		{
+			Use: "redis-cli [-- ARGUMENTS]", Short: "Run redis-cli on the Redis master, as the apps' user",
+			Example: "  pawskind redis-cli -- get greeting",
+			RunE: r.with(
+				func(c *cobra.Command, app *App, args []string) error { return app.RedisCLI(c.Context(), args) },
+			),
+		},
+		{
+			Use: "etcdctl [-- ARGUMENTS]", Short: "Run etcdctl; without arguments it shows all members",
+			Example: "  pawskind etcdctl -- get --prefix /service --keys-only",
+			RunE:    r.with(func(c *cobra.Command, app *App, args []string) error { return app.Etcdctl(c.Context(), args) }),
+		},
+	}
+}
 
 // Psql runs psql on the PostgreSQL leader, as the project's user or as superuser.
 func (a *App) Psql(ctx context.Context, superuser bool, args []string) error {

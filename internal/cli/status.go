@@ -5,8 +5,19 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/status"
 )
+
+func (r *root) status() *cobra.Command {
+	return &cobra.Command{
+		Use: "status", Args: arguments(cobra.NoArgs),
+		Short:   "Show cluster, conditions, members and addresses",
+		Example: "  pawskind status -o json",
+		RunE:    r.call((*App).Status),
+	}
+}
 
 // Status shows the cluster and the environment's status without probing members.
 func (a *App) Status(ctx context.Context) error {

@@ -4,13 +4,21 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/lifecycle/pause"
-	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+func (r *root) stop() *cobra.Command {
+	return &cobra.Command{
+		Use: "stop", Args: arguments(cobra.NoArgs),
+		Short:   "Stop the stack; cluster and data are kept",
+		Example: "  pawskind stop",
+		RunE:    r.call((*App).Stop),
+	}
+}
 
 // Phrase must be typed to delete data.
 const Phrase = "yes-delete-all-data"
@@ -28,55 +36,6 @@ func (a *App) Stop(ctx context.Context) error {
 	default:
 		a.Done("Stopped in %.1f s. All data is kept; pawskind up starts it again.", seconds)
 	}
-	return nil
-}
-
-// Down deletes the cluster. It keeps the data unless volumes is set.
-func (a *App) Down(ctx context.Context, volumes bool, confirmation string) error {
-	if volumes {
-		return a.Reset(ctx, confirmation)
-	}
-	existed, seconds, err := remove.Down(ctx, a.Workspace, a.UI)
-	switch {
-	case err != nil:
-		return err
-	case !existed:
-		a.Note("The cluster %s does not exist; there is nothing to delete.", a.Config.Name)
-	default:
-		a.Done("Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.",
-			seconds, datadir.Describe(a.Config.ClusterData()))
-	}
-	return nil
-}
-
-// DownClean deletes the cluster, complete or not, with its network and volumes. It keeps the data.
-func (a *App) DownClean(ctx context.Context) error {
-	if err := a.Down(ctx, false, ""); err != nil {
-		return err
-	}
-	e, err := a.Engine(ctx)
-	if err != nil {
-		return err
-	}
-	remove.Leftovers(ctx, e, a.Config.Name)
-	return nil
-}
-
-// Reset deletes the cluster, all its data and the generated secrets.
-func (a *App) Reset(ctx context.Context, confirmation string) error {
-	if err := kube.CheckData(a.Config.ClusterData()); err != nil {
-		return err
-	}
-	if err := a.confirmReset(confirmation, datadir.Describe(a.Config.ClusterData())); err != nil {
-		return err
-	}
-	p := a.Progress()
-	err := remove.Reset(ctx, a.Workspace, p)
-	_, seconds := p.Finish()
-	if err != nil {
-		return err
-	}
-	a.Done("Cluster, data and generated secrets are deleted (%.1f s).", seconds)
 	return nil
 }
 

@@ -5,9 +5,25 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/support"
 	"github.com/paws360/pawskind/internal/host/progress"
 )
+
+func (r *root) support() *cobra.Command {
+	var file string
+	c := &cobra.Command{
+		Use: "support", Args: arguments(cobra.NoArgs),
+		Short:   "Write an archive for a bug report: versions, conditions, events and logs, without secrets",
+		Example: "  pawskind support",
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			return app.Support(c.Context(), file)
+		}),
+	}
+	c.Flags().StringVar(&file, "file", "", "name of the archive (default: pawskind-support-TIME.tar.gz)")
+	return c
+}
 
 // Support writes an archive that can be attached to a bug report: versions, conditions, events, recent logs and
 // configuration, without secrets. Parts that cannot be read are left out.

@@ -8,10 +8,27 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/status"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/usage"
 )
+
+func (r *root) top() *cobra.Command {
+	var all, watch bool
+	c := &cobra.Command{
+		Use: "top", Args: arguments(cobra.NoArgs),
+		Short:   "Show what each member and the machine use, compared with their limits",
+		Example: "  pawskind top --watch",
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			return app.Top(c.Context(), all, watch)
+		}),
+	}
+	c.Flags().BoolVarP(&all, "all", "A", false, "include the pods of Kubernetes and of pawskind itself")
+	c.Flags().BoolVarP(&watch, "watch", "w", false, "repeat every two seconds until Ctrl-C")
+	return c
+}
 
 // Top shows what each member and the machine use, compared with their limits. With all, it includes the pods of
 // Kubernetes and of pawskind itself. With watch, it repeats until the context ends.

@@ -9,9 +9,20 @@ import (
 	"os"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+func (r *root) uninstall() *cobra.Command {
+	return &cobra.Command{
+		Use: "uninstall", Args: arguments(cobra.NoArgs),
+		Short:   "Delete all clusters, images and caches of pawskind; data is kept",
+		Example: "  pawskind uninstall",
+		RunE:    r.call((*App).Uninstall),
+	}
+}
 
 // Uninstall lists the clusters, images and caches of pawskind, and deletes them after a confirmation. It keeps the data
 // of all projects.

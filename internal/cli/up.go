@@ -7,7 +7,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -18,6 +20,47 @@ import (
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
+
+func (r *root) up() *cobra.Command {
+	var o UpOptions
+	var timeout time.Duration
+	var databasesOnly bool
+	c := &cobra.Command{
+		Use: "up", Aliases: []string{"start"}, Args: arguments(cobra.NoArgs),
+		Short: "Start the stack; build what is missing first",
+		Long: `Starts the stack. It continues an interrupted start, starts a stopped cluster, and
+updates a running one. You can run it at any time.
+
+It checks the machine first and reports all problems together. If the start fails,
+it removes the cluster that it created. Data is always kept.`,
+		Example: `  pawskind up
+  pawskind up --dry-run
+  pawskind up --databases-only`,
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			if c.Flags().Changed("timeout") {
+				app.Config.Timeout = timeout
+			}
+			if c.Flags().Changed("databases-only") {
+				o.DatabasesOnly = &databasesOnly
+			}
+			return app.Up(c.Context(), o)
+		}),
+	}
+	c.Flags().StringVar(&r.flags.nodes, "nodes", "", "number of the cluster's nodes")
+	c.Flags().StringVar(&r.flags.profile, "profile", "", "full (highly available) or fast (single members)")
+	complete(c, "profile", project.ProfileFull, project.ProfileFast)
+	c.Flags().StringVar(&r.flags.environment, "environment", "", "file of the PawsEnvironment, instead of the project's")
+	c.Flags().BoolVar(&o.Wait, "wait", true, "wait until everything is healthy")
+	c.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "how long to wait for a healthy environment")
+	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "print what would be started, and start nothing")
+	c.Flags().StringSliceVar(&o.With, "with", nil,
+		"metrics: also collect the metrics of all services, until 'pawskind down'")
+	complete(c, "with", up.Metrics)
+	c.Flags().BoolVar(&databasesOnly, "databases-only", false,
+		"leave all other services to Docker Compose, until 'pawskind up --databases-only=false'")
+	c.Flags().BoolVar(&o.Retain, "retain", false, "keep the cluster when the start fails")
+	return c
+}
 
 // UpOptions are the flags of up.
 type UpOptions struct {

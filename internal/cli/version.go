@@ -4,9 +4,25 @@ import (
 	"context"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/paws360/pawskind/internal/command/status"
-	"github.com/paws360/pawskind/internal/host/project"
 )
+
+func (r *root) version() *cobra.Command {
+	return &cobra.Command{
+		Use: "version", Args: arguments(cobra.NoArgs),
+		Short:   "Show the versions of client, cluster and operator",
+		Example: "  pawskind version",
+		RunE: func(c *cobra.Command, _ []string) error {
+			app, err := r.app()
+			if err != nil {
+				app = New(r.ui, nil, r.programVersion) // show the version even if the configuration is invalid
+			}
+			return app.ShowVersion(c.Context())
+		},
+	}
+}
 
 // ShowVersion prints the versions. Parts that do not run have none.
 func (a *App) ShowVersion(ctx context.Context) error {
@@ -18,25 +34,6 @@ func (a *App) ShowVersion(ctx context.Context) error {
 				row[1] = "not running"
 			}
 			table = append(table, row)
-		}
-		rows(out, "", table)
-	})
-}
-
-// ConfigResult is the current configuration.
-type ConfigResult struct {
-	File   string          `json:"file"`
-	Root   string          `json:"root"`
-	Values []project.Value `json:"values"`
-}
-
-// ConfigView prints each setting with its value and origin.
-func (a *App) ConfigView() error {
-	r := ConfigResult{a.Config.File, a.Config.Root, a.Config.Values()}
-	return a.Show(r, func(out io.Writer) {
-		table := [][]string{{"Key", "Value", "From"}}
-		for _, v := range r.Values {
-			table = append(table, []string{v.Key, v.Value, v.Origin})
 		}
 		rows(out, "", table)
 	})

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/config"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -32,7 +32,7 @@ func member(t *testing.T, namespace, pod string) client.Client {
 // applyMemberPolicy installs the admission policy from the operator's own manifests.
 func applyMemberPolicy(t *testing.T) {
 	t.Helper()
-	objects, err := kube.Decode(config.Manifests())
+	objects, err := render.Decode(config.Manifests())
 	require.NoError(t, err)
 	installed := 0
 	for _, o := range objects {

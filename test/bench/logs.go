@@ -23,7 +23,7 @@ import (
 	"github.com/paws360/pawskind/config"
 	"github.com/paws360/pawskind/internal/agent/logs/collect"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/logs/search"
 )
@@ -112,7 +112,7 @@ func (b *bench) logsOf(engine string, size int) error {
 
 // searchArguments returns the arguments of the manifest, with another folder and address.
 func searchArguments(data string) ([]string, error) {
-	objects, err := kube.Decode(config.LogSearch())
+	objects, err := render.Decode(config.LogSearch())
 	if err != nil {
 		return nil, err
 	}

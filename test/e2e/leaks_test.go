@@ -17,7 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/test/leak"
 )
@@ -61,7 +61,7 @@ func secretValues(t *testing.T) map[string][]string {
 		func(s corev1.Secret) bool { return s.Type == "bootstrap.kubernetes.io/token" })
 	values := map[string][]string{}
 	for name, of := range leak.Values(list.Items) {
-		name = strings.TrimPrefix(strings.TrimPrefix(name, kube.SecretName+"/"), naming.Credentials+"/")
+		name = strings.TrimPrefix(strings.TrimPrefix(name, render.SecretName+"/"), naming.Credentials+"/")
 		values[name] = append(values[name], of...)
 	}
 	for name, of := range recorded.values {

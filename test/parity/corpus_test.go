@@ -16,8 +16,8 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/paws360/pawskind/internal/command/diff/sources"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/stack/parity"
 	"github.com/paws360/pawskind/internal/stack/parity/environment"
 )
@@ -41,12 +41,12 @@ func here(t *testing.T) *parity.Facts {
 		{Name: "backend", Port: 8080, Env: map[string]string{"TZ": "UTC", "SPRING_JPA_HIBERNATE_DDL_AUTO": "validate"}},
 		{Name: "frontend", Port: 3000},
 	}}
-	env, err := kube.Environment(&project.Config{Namespace: "paws360", Profile: project.ProfileFull, Stack: &stack})
+	env, err := render.Environment(&project.Config{Namespace: "paws360", Profile: project.ProfileFull, Stack: &stack})
 	require.NoError(t, err)
-	env, err = kube.WithDefaults(env)
+	env, err = render.WithDefaults(env)
 	require.NoError(t, err)
 	facts := environment.Declared(env)
-	kube.AddVariables(&facts, stack)
+	render.AddVariables(&facts, stack)
 	facts.Set(parity.Fact{Key: "postgres.version", Value: "17.6"})
 	facts.Set(parity.Fact{Key: "redis.version", Value: "8.0.2"})
 	facts.Set(parity.Fact{Key: "etcd.version", Value: "3.5.16"})

@@ -13,8 +13,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/config"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/etcd"
@@ -25,7 +25,7 @@ import (
 
 // environment returns an environment with an app that uses every option.
 func environment() *v1alpha1.PawsEnvironment {
-	env := kube.Default()
+	env := render.Default()
 	env.Namespace = "paws"
 	env.UID = "1234"
 	env.Spec.Etcd = v1alpha1.EtcdSpec{Replicas: 3, Storage: v1alpha1.StorageSpec{Size: "1Gi"}}
@@ -88,7 +88,7 @@ func TestEveryPodOfAnEnvironmentIsRestricted(t *testing.T) {
 }
 
 func TestTheOperatorIsRestricted(t *testing.T) {
-	objects, err := kube.Decode(config.Manifests())
+	objects, err := render.Decode(config.Manifests())
 	require.NoError(t, err)
 	checked := 0
 	for _, object := range objects {
@@ -106,7 +106,7 @@ func TestTheOperatorIsRestricted(t *testing.T) {
 
 // The API server refuses unrestricted pods in these namespaces.
 func TestNamespacesEnforceTheLevel(t *testing.T) {
-	objects, err := kube.Objects(environment(), project.Stack{}, map[string]string{}, nil)
+	objects, err := render.Objects(environment(), project.Stack{}, map[string]string{}, nil)
 	require.NoError(t, err)
 	require.Equal(t, "Namespace", objects[0].GetKind())
 	require.Equal(t, "restricted", objects[0].GetLabels()["pod-security.kubernetes.io/enforce"])

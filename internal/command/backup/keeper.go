@@ -12,8 +12,8 @@ import (
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/scratch"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/patroni"
@@ -46,7 +46,7 @@ func (k Keeper) list() ([]backupformat.Manifest, error) {
 func (k Keeper) own(list []backupformat.Manifest) []backupformat.Manifest {
 	entries, _ := os.ReadDir(k.Config.DataDir)
 	alone := !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
-		_, unmarked := os.Stat(filepath.Join(k.Config.DataDir, e.Name(), kube.DataMark))
+		_, unmarked := os.Stat(filepath.Join(k.Config.DataDir, e.Name(), render.DataMark))
 		return e.Name() != k.Config.Name && unmarked == nil
 	})
 	return slices.DeleteFunc(slices.Clone(list), func(m backupformat.Manifest) bool {
@@ -78,7 +78,7 @@ func (k Keeper) postgresImage(ctx context.Context) (scratch.Image, error) {
 	if err != nil {
 		return scratch.Image{}, err
 	}
-	return k.image(ctx, kube.PostgresImage(env))
+	return k.image(ctx, render.PostgresImage(env))
 }
 
 // newPostgres starts an empty server like the environment's, or of the version that is rehearsed.
@@ -88,7 +88,7 @@ func (k Keeper) newPostgres(ctx context.Context) (*scratch.Postgres, error) {
 		return nil, err
 	}
 	env.Spec.Postgres.Version = cmp.Or(k.verifyVersion, env.Spec.Postgres.Version)
-	image, err := k.image(ctx, kube.PostgresImage(env))
+	image, err := k.image(ctx, render.PostgresImage(env))
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -58,7 +58,7 @@ func (k Keeper) Leave(ctx context.Context, name, version string) error {
 			err = errors.Join(err, copier.Data.Delete(ctx, filepath.Join(folder, name)))
 		}
 	}
-	return errors.Join(err, kube.SetPostgres(k.Config.ClusterData(), k.Config.Namespace, version))
+	return errors.Join(err, render.SetPostgres(k.Config.ClusterData(), k.Config.Namespace, version))
 }
 
 // Arrive restores what Leave has deleted.

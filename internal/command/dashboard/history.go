@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/logs/search"
@@ -102,7 +102,7 @@ func readHistory(ctx context.Context, t *target, period search.Period) (History,
 	client := search.Client{Get: t.SearchLogs, Now: time.Now}
 	own := search.Filter{Sources: []search.Source{{Namespace: t.Config.Namespace}}}
 	marks := own
-	marks.Events = search.Events{Operator: kube.OperatorNamespace, Environment: t.Config.Namespace}
+	marks.Events = search.Events{Operator: render.OperatorNamespace, Environment: t.Config.Namespace}
 	marks.Query = "event:*"
 	step := stepOf(period.End.Sub(period.Start))
 	var history History
@@ -137,7 +137,7 @@ func readHistory(ctx context.Context, t *target, period search.Period) (History,
 // members selects the operator's records about members.
 func members() search.Filter {
 	return search.Filter{
-		Sources: []search.Source{{Namespace: kube.OperatorNamespace}}, Query: fmt.Sprintf("%q:*", logs.MemberKey),
+		Sources: []search.Source{{Namespace: render.OperatorNamespace}}, Query: fmt.Sprintf("%q:*", logs.MemberKey),
 	}
 }
 
@@ -164,7 +164,7 @@ func marksOf(entries []logs.Entry) []Mark {
 	marks := []Mark{}
 	for _, entry := range entries {
 		mark := Mark{Time: entry.Time.UTC(), Event: entry.Event, Text: entry.Message}
-		if entry.Namespace != kube.OperatorNamespace {
+		if entry.Namespace != render.OperatorNamespace {
 			mark.Service, mark.Pod = entry.Service, entry.Pod
 		}
 		marks = append(marks, mark)

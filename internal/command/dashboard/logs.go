@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/logs/reader"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/logs/search"
@@ -42,7 +42,7 @@ func lineOf(e logs.Entry) LogLine {
 		Time: e.Time.UTC(), Level: string(e.Level), Service: e.Service, Pod: e.Pod, Role: e.Role, Trace: e.Trace,
 		Logger: e.Logger, Event: e.Event, Text: e.Message,
 	}
-	if e.Namespace == kube.OperatorNamespace && e.Event != "" {
+	if e.Namespace == render.OperatorNamespace && e.Event != "" {
 		line.Service, line.Pod = "", ""
 	}
 	for _, a := range e.Attributes {

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs/search"
 	"github.com/paws360/pawskind/internal/stack/traces"
@@ -59,7 +59,7 @@ func (s *Server) traces(request *http.Request) (traces.Reader, error) {
 	}
 	env, err := t.environment(request.Context())
 	return traces.Reader{
-		Search: search.Client{Get: t.SearchLogs, Now: time.Now}, Env: env, Operator: kube.OperatorNamespace,
+		Search: search.Client{Get: t.SearchLogs, Now: time.Now}, Env: env, Operator: render.OperatorNamespace,
 	}, err
 }
 

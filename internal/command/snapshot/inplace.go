@@ -12,7 +12,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 )
@@ -22,7 +22,7 @@ import (
 func (k Keeper) fits(ctx context.Context, nodes []cluster.Node, env *v1alpha1.PawsEnvironment, data string) bool {
 	present := k.Config.ClusterData()
 	if cluster.StateOf(nodes) != cluster.Running ||
-		kube.CheckShape(present, env) != nil || kube.CheckShape(data, env) != nil ||
+		render.CheckShape(present, env) != nil || render.CheckShape(data, env) != nil ||
 		!secrets.Equal(k.Config.SecretsFile(), filepath.Join(data, snapshotstore.SecretsFile)) {
 		return false
 	}

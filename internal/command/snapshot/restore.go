@@ -10,8 +10,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
@@ -20,7 +20,7 @@ import (
 // CheckRestore returns an error if the environment could not use the data of a snapshot.
 func (k Keeper) CheckRestore(one snapshotstore.Snapshot, env *v1alpha1.PawsEnvironment) error {
 	data := k.Store().Data(one.Name)
-	if err := kube.CheckShape(data, env); err != nil {
+	if err := render.CheckShape(data, env); err != nil {
 		return err
 	}
 	saved := filepath.Join(data, snapshotstore.SecretsFile)

@@ -11,8 +11,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -29,7 +29,7 @@ func (k Keeper) ownerOf(data string) string {
 
 // Own notes which branch the present data belongs to.
 func (k Keeper) Own(branch string) error {
-	if err := kube.Folders(k.Config.ClusterData(), nil); err != nil { // there need be no data yet
+	if err := render.Folders(k.Config.ClusterData(), nil); err != nil { // there need be no data yet
 		return err
 	}
 	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)

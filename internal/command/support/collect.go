@@ -14,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
@@ -59,7 +60,7 @@ func (b *bundle) hideStack(ctx context.Context, config *project.Config) {
 
 // addCluster adds what the cluster's API has. Secrets are read only to mask their values.
 func (b *bundle) addCluster(ctx context.Context, w *workspace.Workspace, client *kube.Client) {
-	namespaces := []string{w.Config.Namespace, kube.OperatorNamespace, kube.AgentNamespace, kube.LogsNamespace}
+	namespaces := []string{w.Config.Namespace, render.OperatorNamespace, render.AgentNamespace, kube.LogsNamespace}
 	var pods []corev1.Pod
 	for _, namespace := range namespaces {
 		b.hideSecrets(ctx, client, namespace)

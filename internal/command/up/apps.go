@@ -11,8 +11,8 @@ import (
 	"github.com/paws360/pawskind/internal/command/doctor"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images/appimages"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -42,7 +42,7 @@ func (s *Start) keepEarlierApps(ctx context.Context) error {
 
 // prepareApps sets up what the services of a Compose file need besides the databases.
 func (s *Start) prepareApps(ctx context.Context) error {
-	claims := kube.Claims(s.env) // images can have more volumes than the Compose file
+	claims := render.Claims(s.env) // images can have more volumes than the Compose file
 	if err := s.makeFolders(ctx, claims); err != nil {
 		return err
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
@@ -172,7 +172,7 @@ func TestNewVolumes_OnlyDependenciesFollowTheImage(t *testing.T) {
 	c := env.Spec.Apps[0].Container
 	c.Mounts = append(c.Mounts, v1alpha1.AppMountSpec{Path: "/b", Claim: "volumes", SubPath: ".."}) // as spec can
 	follows := map[string]bool{}
-	for _, v := range kube.NewVolumes(env) {
+	for _, v := range render.NewVolumes(env) {
 		follows[v.Target] = v.Follows
 	}
 	require.Equal(t, map[string]bool{"/app/node_modules": true, "/app/uploads": false}, follows)
@@ -185,7 +185,7 @@ func TestOutgrown_NeedsTheFolderOnlyIfAServiceMountsIt(t *testing.T) {
 		env, err := w.Desired(t.Context())
 		require.NoError(t, err)
 		s := New(w, env, refusing{}, Options{})
-		_, err = s.outgrown(t.Context(), cluster.Record{}, cluster.Config{Mounts: kube.HostFolders(w.Config)})
+		_, err = s.outgrown(t.Context(), cluster.Record{}, cluster.Config{Mounts: render.HostFolders(w.Config)})
 		require.Equal(t, needed == 1, err != nil, keys)
 	}
 }
@@ -196,7 +196,7 @@ func (refusing) ConfirmLoss(question string) error { return errors.New(question)
 
 func TestFolders_RefusesAFolderWithSources(t *testing.T) {
 	c := newClone(t, map[string]string{"pawskind/main.go": ""})
-	require.ErrorContains(t, kube.Folders(filepath.Join(c.root, "pawskind"), nil), "was not created by pawskind")
+	require.ErrorContains(t, render.Folders(filepath.Join(c.root, "pawskind"), nil), "was not created by pawskind")
 	info, err := os.Stat(filepath.Join(c.root, "pawskind"))
 	require.NoError(t, err)
 	require.NotEqual(t, os.FileMode(0o700), info.Mode().Perm())

@@ -7,12 +7,13 @@ import (
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 // checkShape refuses data that a new cluster could not use. Whatever can fail comes before an old cluster is deleted.
 func (s *Start) checkShape(context.Context) error {
-	return kube.CheckShape(s.Config.ClusterData(), s.env)
+	return render.CheckShape(s.Config.ClusterData(), s.env)
 }
 
 // deleteOldCluster deletes a cluster that has to be created again.
@@ -55,7 +56,7 @@ func (s *Start) awaitAPI(ctx context.Context) error {
 
 // setUpStorage applies pawskind's storage class once kind has finished, and records how the cluster was created.
 func (s *Start) setUpStorage(ctx context.Context) error {
-	storage, err := kube.Storage()
+	storage, err := render.Storage()
 	if err != nil {
 		return err
 	}
@@ -92,7 +93,7 @@ func (s *Start) clusterConfig(image string) cluster.Config {
 	return cluster.Config{
 		DataVolume: cluster.Volume{Name: s.data.Volume, Folder: s.data.Source(s.Config.ClusterData())},
 		Name:       s.Config.Name, Nodes: s.Config.Nodes, Image: image, DataDir: s.Config.ClusterData(), Bind: s.Config.Bind,
-		AuditPolicy: s.Config.AuditPolicy, Ports: ports, Mounts: kube.HostFolders(s.Config),
+		AuditPolicy: s.Config.AuditPolicy, Ports: ports, Mounts: render.HostFolders(s.Config),
 		KubeadmPatches: kubeadm, ContainerdPatches: containerd,
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 
 	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -24,7 +24,7 @@ func (s *Start) placeData(ctx context.Context) error {
 		return err
 	}
 	const script = `umask 077 && mkdir -p -- "$1" && touch -- "$1/$2"`
-	if _, err := s.data.Run(ctx, script, s.Config.Name, kube.DataMark); err != nil {
+	if _, err := s.data.Run(ctx, script, s.Config.Name, render.DataMark); err != nil {
 		return problem.New(problem.FileFailed, "cannot write to the volume %s", s.data.Volume).Because(err)
 	}
 	return nil
@@ -55,19 +55,19 @@ func (s *Start) chooseVolume(ctx context.Context) error {
 }
 
 // makeFolders creates the folders of claims, once the cluster runs.
-func (s *Start) makeFolders(ctx context.Context, claims []kube.Claim) error {
-	if err := kube.Folders(s.Config.ClusterData(), claims); err != nil || s.data.Volume == "" {
+func (s *Start) makeFolders(ctx context.Context, claims []render.Claim) error {
+	if err := render.Folders(s.Config.ClusterData(), claims); err != nil || s.data.Volume == "" {
 		return err
 	}
-	return s.cluster.MakeFolders(ctx, kube.NodeFolders(claims))
+	return s.cluster.MakeFolders(ctx, render.NodeFolders(claims))
 }
 
 // checkMount returns why the cluster has to be created again if its nodes do not see the data, and the user agrees.
 func (s *Start) checkMount(ctx context.Context) (string, error) {
-	if _, err := os.Stat(filepath.Join(s.Config.ClusterData(), kube.DataMark)); err != nil {
+	if _, err := os.Stat(filepath.Join(s.Config.ClusterData(), render.DataMark)); err != nil {
 		return "", nil //nolint:nilerr // a folder with foreign files has no mark
 	}
-	if seen, err := s.cluster.Sees(ctx, kube.DataMark); seen || err != nil {
+	if seen, err := s.cluster.Sees(ctx, render.DataMark); seen || err != nil {
 		return "", err
 	}
 	const reason = "has an empty folder in place of its data"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/diff/comparison"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // applyEnvironment applies the whole environment.
@@ -14,7 +14,7 @@ func (s *Start) applyEnvironment(ctx context.Context) error {
 	if err := s.apply(ctx, s.env); err != nil {
 		return err
 	}
-	if err := kube.SaveShape(s.Config.ClusterData(), s.env); err != nil {
+	if err := render.SaveShape(s.Config.ClusterData(), s.env); err != nil {
 		return err
 	}
 	comparison.UpdateTarget(ctx, s.Workspace, s.client, s.env)
@@ -22,7 +22,7 @@ func (s *Start) applyEnvironment(ctx context.Context) error {
 }
 
 func (s *Start) apply(ctx context.Context, env *v1alpha1.PawsEnvironment) error {
-	objects, err := kube.Objects(env, *s.Config.Stack, s.secrets, s.previous)
+	objects, err := render.Objects(env, *s.Config.Stack, s.secrets, s.previous)
 	if err != nil {
 		return err
 	}

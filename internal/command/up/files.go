@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/command/secrets/generate"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // ensureSecrets generates the secrets of a new project, and checks those of an existing one.
@@ -29,8 +29,8 @@ func (s *Start) warnOfBuilds(context.Context) error {
 
 // createFolders creates the folders of the volumes.
 func (s *Start) createFolders(context.Context) error {
-	return kube.Folders(s.Config.ClusterData(), kube.Claims(s.env))
+	return render.Folders(s.Config.ClusterData(), render.Claims(s.env))
 }
 
 // createSources creates the folders that apps mount.
-func (s *Start) createSources(context.Context) error { return kube.CreateSources(*s.Config.Stack) }
+func (s *Start) createSources(context.Context) error { return render.CreateSources(*s.Config.Stack) }

@@ -8,7 +8,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/appimages"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -18,11 +18,11 @@ func (s *Start) ensureImages(ctx context.Context) error {
 	if s.Config.Source == "" {
 		return s.Config.NoSource()
 	}
-	refs, err := s.builder().Ensure(ctx, kube.ImageNames(s.env), false)
-	if err != nil && ctx.Err() == nil && kube.UseDefaultPostgres(s.Config, s.env) {
+	refs, err := s.builder().Ensure(ctx, render.ImageNames(s.env), false)
+	if err != nil && ctx.Err() == nil && render.UseDefaultPostgres(s.Config, s.env) {
 		s.Note("PostgreSQL %s cannot be provided, so %s runs: %s", s.Config.Stack.Postgres.Version,
 			s.env.Spec.Postgres.Version, images.Reason(err))
-		refs, err = s.builder().Ensure(ctx, kube.ImageNames(s.env), false)
+		refs, err = s.builder().Ensure(ctx, render.ImageNames(s.env), false)
 	}
 	if err != nil {
 		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)

@@ -7,6 +7,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -37,7 +38,7 @@ func (s *Start) installLogSearch(ctx context.Context) error {
 
 // provide prepares the start of what is not part of the environment: it loads the image, which it returns, and creates
 // the folder of the data.
-func (s *Start) provide(ctx context.Context, title, name string, claim kube.Claim) (image string, err error) {
+func (s *Start) provide(ctx context.Context, title, name string, claim render.Claim) (image string, err error) {
 	s.Progress = s.user.Progress() // that of the start has ended
 	s.Show(-1, "%s", title)
 	nodes, err := s.cluster.Nodes(ctx)
@@ -47,5 +48,5 @@ func (s *Start) provide(ctx context.Context, title, name string, claim kube.Clai
 	if image, err = s.builder().Provide(ctx, name, cluster.Names(nodes)); err != nil {
 		return "", err
 	}
-	return image, s.makeFolders(ctx, []kube.Claim{claim})
+	return image, s.makeFolders(ctx, []render.Claim{claim})
 }

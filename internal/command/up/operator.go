@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // installOperator installs what the API accepts before the cluster is complete.
@@ -14,7 +14,7 @@ func (s *Start) installOperator(ctx context.Context) error {
 	if err := s.applyOperator(ctx); err != nil {
 		return err
 	}
-	if err := s.client.Provision(ctx, kube.Claims(s.env)); err != nil {
+	if err := s.client.Provision(ctx, render.Claims(s.env)); err != nil {
 		return err
 	}
 	addons, cancel := context.WithTimeout(ctx, startTimeout)
@@ -32,7 +32,7 @@ func (s *Start) updateOperator(ctx context.Context) error {
 
 func (s *Start) applyOperator(ctx context.Context) error {
 	s.client.WithoutPolicies = s.Config.WithoutPolicies
-	objects, err := kube.Operator(s.refs, kube.Features{
+	objects, err := render.Operator(s.refs, render.Features{
 		Logs: s.Config.Profile != project.ProfileFast, NetworkPolicies: !s.Config.WithoutPolicies,
 	})
 	if err != nil {

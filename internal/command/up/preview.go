@@ -13,8 +13,8 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/consent"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -68,7 +68,7 @@ func NewPreview(ctx context.Context, w *workspace.Workspace) (*Preview, error) {
 			p.Variables[app.Name] = slices.Sorted(maps.Keys(app.Env))
 		}
 	}
-	for _, mount := range kube.HostFolders(w.Config) {
+	for _, mount := range render.HostFolders(w.Config) {
 		p.Folders = append(p.Folders, mount.Host)
 	}
 	return p, nil
@@ -106,7 +106,7 @@ var plainPath = regexp.MustCompile(`^(/[a-z]{1,12})+/[\w.-]+$`)
 // secretWords matches the values of secrets as whole words. A value that also stands in the open, such as the name of a
 // user or a service, is no secret. It is nil if there are none.
 func secretWords(stack project.Stack) *regexp.Regexp {
-	values, open := slices.Collect(maps.Values(kube.ComposePasswords(stack))), map[string]bool{}
+	values, open := slices.Collect(maps.Values(render.ComposePasswords(stack))), map[string]bool{}
 	values = append(values, stack.Secrets...)
 	if db := stack.Postgres; db != nil {
 		open[db.User], open[db.Name] = true, true

@@ -9,6 +9,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/preflight"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // startTimeout limits the wait for the API of a started cluster.
@@ -71,7 +72,7 @@ func (s *Start) connect(ctx context.Context) (string, error) {
 	if reason, err := s.outgrown(ctx, *record, wanted); reason != "" || err != nil {
 		return reason, err
 	}
-	kube.UseNodePorts(s.env, *record)
+	render.UseNodePorts(s.env, *record)
 	if differences := record.Differences(wanted); len(differences) > 0 {
 		s.Note("The cluster %s differs from pawskind.yaml: %s. To apply the changes: pawskind down, then pawskind up "+
 			"(data is kept).", s.Config.Name, strings.Join(differences, "; "))
@@ -97,7 +98,7 @@ func (s *Start) unresponsive(ctx context.Context, cause error) (string, error) {
 // outgrown returns why the cluster has to be created again for the present services, if the user agrees. Objects that
 // the user has put into it would be lost, so without an answer it stays.
 func (s *Start) outgrown(ctx context.Context, record cluster.Record, wanted cluster.Config) (string, error) {
-	if folder := record.Unmounted(cluster.Config{Mounts: kube.Mounted(s.env, wanted.Mounts)}); folder != "" {
+	if folder := record.Unmounted(cluster.Config{Mounts: render.Mounted(s.env, wanted.Mounts)}); folder != "" {
 		reason := "does not see the folder " + folder
 		s.Clear()
 		return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))

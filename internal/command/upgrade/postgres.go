@@ -8,8 +8,8 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
@@ -46,7 +46,7 @@ func (u Upgrader) Postgres(ctx context.Context, wanted string) (r Result, err er
 	if err != nil {
 		return r, err
 	}
-	name, builder := kube.PostgresImage(env), &images.Builder{Engine: e, Root: u.Config.Source, Progress: u.Progress}
+	name, builder := render.PostgresImage(env), &images.Builder{Engine: e, Root: u.Config.Source, Progress: u.Progress}
 	refs, err := builder.Ensure(ctx, []string{name}, true)
 	if err != nil {
 		return r, problem.New(problem.ImageUnavailable, "cannot build image %s", name).Because(err)

@@ -24,8 +24,8 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
@@ -50,7 +50,7 @@ func New(config *project.Config, e *engine.Engine) *Scripts {
 	return &Scripts{
 		engine: e, cluster: config.Name, namespace: config.Namespace,
 		database: *config.Stack.Postgres, record: filepath.Join(config.ClusterData(), "init-scripts.json"),
-		filled: kube.UsesPostgres(config.ClusterData(), config.Namespace),
+		filled: render.UsesPostgres(config.ClusterData(), config.Namespace),
 	}
 }
 

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/operator/queryapi"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
@@ -46,7 +46,7 @@ func (c *Client) Operate(
 func (c *Client) RunOperation(ctx context.Context, env *v1alpha1.PawsEnvironment, o Operation) (string, error) {
 	path := fmt.Sprintf("v1/namespaces/%s/environments/%s/actions/%s", env.Namespace, env.Name, o.Kind)
 	body, err := c.callOperator(ctx, http.MethodPost, path, map[string]string{"member": o.Member, "force": o.Force})
-	var answer queryapi.ActionAnswer
+	var answer operatorapi.ActionAnswer
 	if json.Unmarshal(body, &answer) != nil && err == nil {
 		err = fmt.Errorf("the operator's answer cannot be read: %.100s", body)
 	}

@@ -1,13 +1,10 @@
-// Package kube installs the operator, volumes and environment into a cluster, and waits until
-// the environment is healthy.
+// Package kube talks to the API of a cluster: it applies what package render returns, reads the state of the
+// environment and waits until it is healthy.
 package kube
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"io"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -17,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/discovery/cached/memory"
 	"k8s.io/client-go/dynamic"
@@ -143,40 +139,6 @@ func refusedProblem(object *unstructured.Unstructured, err error) error {
 		return problem.New(code, "%s %s is refused: %s", object.GetKind(), object.GetName(), strings.Join(causes, "; "))
 	}
 	return problem.New(code, "%s %s is refused", object.GetKind(), object.GetName()).Because(err)
-}
-
-// Decode parses a stream of YAML documents.
-func Decode(stream []byte) ([]*unstructured.Unstructured, error) {
-	var objects []*unstructured.Unstructured
-	decoder := yaml.NewYAMLOrJSONDecoder(strings.NewReader(string(stream)), 4096)
-	for {
-		object := &unstructured.Unstructured{}
-		err := decoder.Decode(&object.Object)
-		if errors.Is(err, io.EOF) {
-			return objects, nil
-		}
-		if err != nil {
-			return nil, fmt.Errorf("read manifests: %w", err)
-		}
-		if len(object.Object) > 0 {
-			objects = append(objects, object)
-		}
-	}
-}
-
-// untyped converts a typed object for server-side apply, without its status.
-func untyped(object any) (*unstructured.Unstructured, error) {
-	content, err := json.Marshal(object)
-	if err != nil {
-		return nil, err
-	}
-	u := &unstructured.Unstructured{}
-	if err := json.Unmarshal(content, &u.Object); err != nil {
-		return nil, err
-	}
-	delete(u.Object, "status")
-	unstructured.RemoveNestedField(u.Object, "metadata", "creationTimestamp")
-	return u, nil
 }
 
 func sleep(ctx context.Context, d time.Duration) error {

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/app"
@@ -69,7 +70,7 @@ func (c *Client) Follow(
 		name:      name,
 		stale:     stale,
 		onStep:    onStep,
-		diagnosis: newDiagnosis(c, OperatorNamespace, namespace),
+		diagnosis: newDiagnosis(c, render.OperatorNamespace, namespace),
 		silent:    map[string]time.Time{},
 	}
 	f.diagnosis.baseline(ctx)

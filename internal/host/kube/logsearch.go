@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/config"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -25,16 +26,18 @@ const (
 )
 
 // LogsClaim is the volume claim of the log search.
-func LogsClaim() Claim { return Claim{Namespace: LogsNamespace, Name: logsName, Size: "2Gi"} }
+func LogsClaim() render.Claim {
+	return render.Claim{Namespace: LogsNamespace, Name: logsName, Size: "2Gi"}
+}
 
 // ApplyLogSearch installs the log search with this image. It does not wait until the search runs.
 func (c *Client) ApplyLogSearch(ctx context.Context, image string) error {
 	manifests := bytes.Replace(config.LogSearch(), []byte(images.Repository(images.Logs)+":latest"), []byte(image), 1)
-	objects, err := Decode(manifests)
+	objects, err := render.Decode(manifests)
 	if err != nil {
 		return err
 	}
-	if err := c.Provision(ctx, []Claim{LogsClaim()}); err != nil {
+	if err := c.Provision(ctx, []render.Claim{LogsClaim()}); err != nil {
 		return err
 	}
 	return c.Apply(ctx, objects...)

@@ -15,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/config"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/metrics"
@@ -27,8 +28,8 @@ const (
 )
 
 // MetricsClaim is the volume claim of the collector of metrics.
-func MetricsClaim(namespace string) Claim {
-	return Claim{Namespace: namespace, Name: images.Metrics, Size: "2Gi", below: metricsName}
+func MetricsClaim(namespace string) render.Claim {
+	return render.Claim{Namespace: namespace, Name: images.Metrics, Size: "2Gi", Below: metricsName}
 }
 
 // HasMetrics reports whether an environment has the collector of metrics.
@@ -50,7 +51,7 @@ func (c *Client) ApplyMetrics(ctx context.Context, env *v1alpha1.PawsEnvironment
 		return fmt.Errorf("write the configuration of the metrics: %w", err)
 	}
 	placeholder := []byte(images.Repository(images.Metrics) + ":latest")
-	objects, err := Decode(bytes.ReplaceAll(config.Metrics(), placeholder, []byte(image)))
+	objects, err := render.Decode(bytes.ReplaceAll(config.Metrics(), placeholder, []byte(image)))
 	if err != nil {
 		return err
 	}
@@ -58,7 +59,7 @@ func (c *Client) ApplyMetrics(ctx context.Context, env *v1alpha1.PawsEnvironment
 	if err != nil {
 		return err
 	}
-	objects = append(objects, object("ConfigMap", env.Namespace, metricsName, map[string]any{
+	objects = append(objects, render.Object("ConfigMap", env.Namespace, metricsName, map[string]any{
 		"data": map[string]any{"scrape.yaml": scraping},
 	}))
 	for _, o := range objects {
@@ -70,7 +71,7 @@ func (c *Client) ApplyMetrics(ctx context.Context, env *v1alpha1.PawsEnvironment
 			}
 		}
 	}
-	if err := c.Provision(ctx, []Claim{MetricsClaim(env.Namespace)}); err != nil {
+	if err := c.Provision(ctx, []render.Claim{MetricsClaim(env.Namespace)}); err != nil {
 		return err
 	}
 	return c.Apply(ctx, objects...)

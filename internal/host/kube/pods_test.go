@@ -20,7 +20,11 @@ import (
 // withRelay returns the client of a cluster with the app web, and a relay whose name comes before that of its pod.
 func withRelay(serves corev1.ConditionStatus) *Client {
 	env := &v1alpha1.PawsEnvironment{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "shop"}}
-	relay := relayPod(env, v1alpha1.AppSpec{Name: "web"}, "toolbox")
+	relay := &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web-local", Labels: naming.PodLabels(env, "web")},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "relay"}}},
+	}
+	relay.Labels[naming.LabelRelay] = "true"
 	relay.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: serves}}
 	own := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -55,20 +59,4 @@ func TestRestart_DoesNotWaitForARelay(t *testing.T) {
 	require.NoError(t, c.awaitOnly(ctx, "shop", "web", func(pod corev1.PodSpec) bool {
 		return pod.Containers[0].Name == "app"
 	}))
-}
-
-func TestAppVariables_HaveThoseOfAComposeService(t *testing.T) {
-	meta := metav1.ObjectMeta{Namespace: "shop", Name: "web"}
-	deployment := &appsv1.Deployment{ObjectMeta: meta}
-	deployment.Spec.Template.Spec.Containers = []corev1.Container{{
-		EnvFrom: []corev1.EnvFromSource{{
-			SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "web"}},
-		}},
-		Env: []corev1.EnvVar{{Name: "B", Value: "own"}},
-	}}
-	secret := &corev1.Secret{ObjectMeta: meta, Data: map[string][]byte{"A": []byte("1"), "B": []byte("2")}}
-	c := &Client{Kube: fake.NewSimpleClientset(deployment, secret)}
-	variables, err := c.AppVariables(t.Context(), "shop", "web")
-	require.NoError(t, err)
-	require.Equal(t, map[string]string{"A": "1", "B": "own"}, variables)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // A port can accept connections while no service answers, for example behind a forwarder.
@@ -50,7 +51,7 @@ func TestReach_WorksOnAnotherPortOrWithoutTheForwarder(t *testing.T) {
 	})
 	config := configOf(project.ProfileFull)
 	config.Bind = "127.0.0.1"
-	env, err := Environment(config)
+	env, err := render.Environment(config)
 	require.NoError(t, err)
 	reach := func(address string, timeout time.Duration) error {
 		_, port, err := net.SplitHostPort(address)
@@ -86,4 +87,9 @@ func listen(t *testing.T, serve func(net.Conn)) string {
 		}
 	}()
 	return listener.Addr().String()
+}
+
+func configOf(profile string) *project.Config {
+	stack := project.Stack{Apps: []project.App{{Name: "backend", HostPort: 8080}, {Name: "frontend", HostPort: 3000}}}
+	return &project.Config{Namespace: "paws360", Profile: profile, Stack: &stack}
 }

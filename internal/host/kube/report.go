@@ -13,9 +13,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/operator/queryapi"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -87,8 +88,8 @@ func (c *Client) callOperator(ctx context.Context, verb, path string, parameters
 	send := func(token string) ([]byte, error) {
 		request := c.Kube.CoreV1().RESTClient().Verb(verb).
 			AbsPath(fmt.Sprintf("/api/v1/namespaces/%s/services/https:%s:%d/proxy/%s",
-				OperatorNamespace, OperatorName, queryapi.Port, path)).
-			SetHeader(queryapi.TokenHeader, token)
+				render.OperatorNamespace, render.OperatorName, operatorapi.Port, path)).
+			SetHeader(operatorapi.TokenHeader, token)
 		for name, value := range parameters {
 			request.Param(name, value)
 		}
@@ -109,11 +110,11 @@ func (c *Client) callOperator(ctx context.Context, verb, path string, parameters
 // readToken reads the token from its Secret and caches it, because some callers send several
 // requests a second.
 func (c *Client) readToken(ctx context.Context) (string, error) {
-	secret, err := c.Kube.CoreV1().Secrets(OperatorNamespace).Get(ctx, queryapi.TokenSecret, metav1.GetOptions{})
+	secret, err := c.Kube.CoreV1().Secrets(render.OperatorNamespace).Get(ctx, operatorapi.TokenSecret, metav1.GetOptions{})
 	if err != nil {
 		return "", fmt.Errorf("read the token of the operator's query API: %w", err)
 	}
-	token := string(secret.Data[queryapi.TokenKey])
+	token := string(secret.Data[operatorapi.TokenKey])
 	c.token.Store(&token)
 	return token, nil
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
 
-	"github.com/paws360/pawskind/internal/operator/queryapi"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 )
 
 // The client reads the token once, and again after an operator has replaced it.
@@ -20,15 +20,15 @@ func TestCallOperator_CachesToken(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		switch {
-		case strings.HasSuffix(request.URL.Path, "/secrets/"+queryapi.TokenSecret):
+		case strings.HasSuffix(request.URL.Path, "/secrets/"+operatorapi.TokenSecret):
 			reads++
 			_, _ = fmt.Fprintf(
 				w,
 				`{"kind":"Secret","apiVersion":"v1","data":{"%s":"%s"}}`,
-				queryapi.TokenKey,
+				operatorapi.TokenKey,
 				base64.StdEncoding.EncodeToString([]byte(token)),
 			)
-		case request.Header.Get(queryapi.TokenHeader) != token:
+		case request.Header.Get(operatorapi.TokenHeader) != token:
 			w.WriteHeader(http.StatusForbidden)
 		default:
 			_, _ = fmt.Fprint(w, `{"version":"1.2.3"}`)

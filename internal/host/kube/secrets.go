@@ -2,17 +2,14 @@ package kube
 
 import (
 	"context"
-	"encoding/base64"
 	"encoding/json"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -23,7 +20,7 @@ func (c *Client) ApplySecrets(
 	env *v1alpha1.PawsEnvironment,
 	secrets, previous map[string]string,
 ) (string, error) {
-	object := secretObject(env, secrets, previous)
+	object := render.Secret(env, secrets, previous)
 	resource, err := c.resource(object)
 	if err != nil {
 		return "", problem.New(problem.APIUnreachable, "the secrets cannot be written").Because(err)
@@ -60,28 +57,4 @@ func (c *Client) RefreshSecrets(ctx context.Context, namespace, pod, phase strin
 	}
 	_, err = c.Kube.CoreV1().Pods(namespace).Patch(ctx, pod, types.MergePatchType, patch, metav1.PatchOptions{})
 	return err
-}
-
-func secretName(env *v1alpha1.PawsEnvironment) string {
-	if env.Spec.SecretsRef.Name != "" {
-		return env.Spec.SecretsRef.Name
-	}
-	return SecretName
-}
-
-// secretObject returns the Secret with the requested secrets.
-func secretObject(env *v1alpha1.PawsEnvironment, secrets, previous map[string]string) *unstructured.Unstructured {
-	data := make(map[string]any, len(secrets))
-	for _, key := range naming.RequiredKeys() {
-		data[key] = base64.StdEncoding.EncodeToString([]byte(secrets[key]))
-	}
-	for key, value := range secrets {
-		if strings.HasPrefix(key, keyCompose) {
-			data[key] = base64.StdEncoding.EncodeToString([]byte(value))
-		}
-	}
-	for key, value := range previous {
-		data[key+naming.SuffixPrevious] = base64.StdEncoding.EncodeToString([]byte(value))
-	}
-	return object("Secret", env.Namespace, secretName(env), map[string]any{"type": "Opaque", "data": data})
 }

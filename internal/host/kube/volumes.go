@@ -3,67 +3,15 @@ package kube
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path"
-	"path/filepath"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/host/render"
 )
-
-// StorageClass is the cluster's default class. Each claim has a stable folder, which is kept when
-// the claim is deleted.
-const StorageClass = "pawskind-local"
-
-// claimFolder returns a claim's folder relative to the folder of all volumes. It must match
-// pathPattern, so that pawskind and the provisioner use the same folder.
-func claimFolder(namespace, claim string) string { return path.Join(namespace, claim) }
-
-// pathPattern must end with a slash, which the provisioner requires.
-const pathPattern = "{{ .PVC.Namespace }}/{{ .PVC.Name }}/"
-
-// provisionerConfig makes kind's provisioner use the folder that all nodes mount, so that volumes
-// are not bound to a node. Its helper pods can fail when runc fails on a busy machine. The
-// provisioner then retries after 30 seconds instead of 120.
-const provisionerConfig = `{"sharedFileSystemPath":"` + cluster.DataPath + `","cmdTimeoutSeconds":30}`
-
-// Storage returns the storage class and the configuration of kind's provisioner.
-func Storage() ([]*unstructured.Unstructured, error) {
-	retain, wait := corev1.PersistentVolumeReclaimRetain, storagev1.VolumeBindingWaitForFirstConsumer
-	class, err := untyped(&storagev1.StorageClass{
-		TypeMeta: metav1.TypeMeta{APIVersion: "storage.k8s.io/v1", Kind: "StorageClass"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        StorageClass,
-			Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
-		},
-		Provisioner: "rancher.io/local-path", ReclaimPolicy: &retain, VolumeBindingMode: &wait,
-		Parameters: map[string]string{"pathPattern": pathPattern},
-	})
-	if err != nil {
-		return nil, err
-	}
-	return []*unstructured.Unstructured{
-		class,
-		object("ConfigMap", "local-path-storage", "local-path-config", map[string]any{
-			"data": map[string]any{"config.json": provisionerConfig},
-		}),
-	}, nil
-}
 
 // AdoptStorage makes StorageClass the only default class and restarts the provisioner when its
 // configuration has changed. The pod template contains the configuration for that reason.
@@ -77,7 +25,7 @@ func (c *Client) AdoptStorage(ctx context.Context) error {
 	}
 	restart, err := json.Marshal(
 		map[string]any{"spec": map[string]any{"template": map[string]any{"metadata": map[string]any{
-			"annotations": map[string]string{"paws360.io/config": provisionerConfig},
+			"annotations": map[string]string{"paws360.io/config": render.ProvisionerConfig},
 		}}}},
 	)
 	if err != nil {
@@ -92,180 +40,9 @@ func (c *Client) AdoptStorage(ctx context.Context) error {
 	return nil
 }
 
-// Claim is the volume claim of one member. It is known before the operator creates the member.
-type Claim struct {
-	Namespace, Name, Size string
-	// path is the folder in the nodes, if it is not the one of the claim's name.
-	path string
-	// below is the folder of the volume's folder, if it is not the one of the namespace.
-	below string
-	// shared is set if several pods write to the volume.
-	shared bool
-}
-
-func (claim Claim) volumeName() string { return "pawskind-" + claim.Namespace + "-" + claim.Name }
-
-func (claim Claim) modes() []corev1.PersistentVolumeAccessMode {
-	if claim.shared {
-		return []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}
-	}
-	return []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
-}
-
-// folder returns the volume's folder in the nodes.
-func (claim Claim) folder() string {
-	if claim.path != "" {
-		return claim.path
-	}
-	return path.Join(cluster.DataPath, claim.relative())
-}
-
-// relative returns the volume's folder relative to the folder of all volumes.
-func (claim Claim) relative() string {
-	if claim.below != "" {
-		return path.Join(claim.below, claim.Namespace)
-	}
-	return claimFolder(claim.Namespace, claim.Name)
-}
-
-// Claims returns the claims of all members and apps of the environment.
-func Claims(env *v1alpha1.PawsEnvironment) []Claim {
-	var claims []Claim
-	add := func(component string, replicas, otherwise int32, size, usual string) {
-		if replicas == 0 {
-			replicas = otherwise
-		}
-		if size == "" {
-			size = usual
-		}
-		for ordinal := int32(1); ordinal <= replicas; ordinal++ {
-			claims = append(claims, Claim{
-				Namespace: env.Namespace, Name: "data-" + naming.Member(component, ordinal), Size: size,
-			})
-		}
-	}
-	s := env.Spec
-	add(naming.Etcd, s.Etcd.Replicas, 3, s.Etcd.Storage.Size, "1Gi")
-	add(naming.Postgres, s.Postgres.Replicas, 3, s.Postgres.Storage.Size, "5Gi")
-	add(naming.Redis, s.Redis.Replicas, 3, s.Redis.Storage.Size, "1Gi")
-	add(naming.Sentinel, s.Redis.Sentinels, 3, "", "64Mi")
-	return append(claims, appClaims(env)...)
-}
-
-// volume returns a volume that is reserved for the claim. It fits every node, because all nodes
-// mount the same folder.
-func (claim Claim) volume() *corev1.PersistentVolume {
-	filesystem := corev1.PersistentVolumeFilesystem
-	return &corev1.PersistentVolume{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PersistentVolume"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:   claim.volumeName(),
-			Labels: map[string]string{"app.kubernetes.io/part-of": "paws360"},
-		},
-		Spec: corev1.PersistentVolumeSpec{
-			Capacity:                      corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(claim.Size)},
-			AccessModes:                   claim.modes(),
-			PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimRetain,
-			StorageClassName:              StorageClass,
-			VolumeMode:                    &filesystem,
-			ClaimRef: &corev1.ObjectReference{
-				APIVersion: "v1",
-				Kind:       "PersistentVolumeClaim",
-				Namespace:  claim.Namespace,
-				Name:       claim.Name,
-			},
-			PersistentVolumeSource: corev1.PersistentVolumeSource{
-				Local: &corev1.LocalVolumeSource{Path: claim.folder()},
-			},
-			NodeAffinity: &corev1.VolumeNodeAffinity{
-				Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{
-					MatchExpressions: []corev1.NodeSelectorRequirement{
-						{Key: corev1.LabelOSStable, Operator: corev1.NodeSelectorOpIn, Values: []string{"linux"}},
-					},
-				}}},
-			},
-		},
-	}
-}
-
-// DataMark is the name of a file in every data folder that pawskind created.
-const DataMark = ".pawskind"
-
-// createDataFolder creates a cluster's data folder, which other users cannot enter, and adds DataMark.
-func createDataFolder(root string) error {
-	if err := confined.MkdirAll(root, 0o700); err != nil {
-		return err
-	}
-	if err := confined.Chmod(root, 0o700); err != nil { // older versions created it with other permissions
-		return err
-	}
-	return confined.WriteFile(
-		filepath.Join(root, DataMark),
-		[]byte("pawskind created this folder. 'pawskind reset' deletes it.\n"),
-		0o600,
-	)
-}
-
-// CheckData returns an error if the folder exists and was not created by pawskind. It recognizes
-// the folder by DataMark, or by the shape files of older versions.
-func CheckData(root string) error {
-	entries, err := os.ReadDir(root)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
-		return problem.New(problem.FileFailed, "cannot read %s", root).Because(err)
-	}
-	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == DataMark }) {
-		return nil
-	}
-	for _, e := range entries {
-		if _, err := os.Stat(shapeFile(root, e.Name())); err != nil {
-			return problem.New(problem.DataForeign, "%s was not created by pawskind", filepath.Join(root, e.Name()))
-		}
-	}
-	return nil
-}
-
-// Folders creates the claims' folders on the host. They are writable for all, because kubelet gives
-// them to the group of their pod. The data folder above them is closed to other users.
-func Folders(root string, claims []Claim) error {
-	if err := CheckData(root); err != nil {
-		return err
-	}
-	if err := createDataFolder(root); err != nil {
-		return problem.New(problem.FileFailed, "cannot create the data folder %s", root).Because(err)
-	}
-	for _, claim := range claims {
-		if claim.path != "" { // a folder of the user
-			continue
-		}
-		folder := filepath.Join(root, filepath.FromSlash(claim.relative()))
-		err := confined.MkdirAll(folder, 0o755)
-		if info, statErr := os.Stat(folder); err == nil && statErr == nil && info.Mode().Perm() == 0o755 {
-			err = confined.Chmod(folder, 0o777) // MkdirAll applies the umask
-		}
-		if err != nil {
-			return problem.New(problem.FileFailed, "cannot create the folder of a volume").Because(err)
-		}
-	}
-	return nil
-}
-
-// NodeFolders returns the paths in the nodes of the folders that Folders creates.
-func NodeFolders(claims []Claim) []string {
-	var folders []string
-	for _, claim := range claims {
-		if claim.path == "" {
-			folders = append(folders, claim.folder())
-		}
-	}
-	return folders
-}
-
 // Provision creates the volumes of the claims in advance, which avoids the provisioner's helper pod
 // for each member. It replaces a volume whose claim was deleted and keeps the data.
-func (c *Client) Provision(ctx context.Context, claims []Claim) error {
+func (c *Client) Provision(ctx context.Context, claims []render.Claim) error {
 	volumes := c.Kube.CoreV1().PersistentVolumes()
 	existing, err := volumes.List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -289,20 +66,10 @@ func (c *Client) Provision(ctx context.Context, claims []Claim) error {
 		if known[claim.Namespace+"/"+claim.Name] {
 			continue
 		}
-		_, err := volumes.Create(ctx, claim.volume(), metav1.CreateOptions{FieldManager: FieldOwner})
+		_, err := volumes.Create(ctx, claim.Volume(), metav1.CreateOptions{FieldManager: FieldOwner})
 		if err != nil && !apierrors.IsAlreadyExists(err) {
 			return fmt.Errorf("create the volume of %s: %w", claim.Name, err)
 		}
 	}
 	return nil
-}
-
-// object returns an untyped object of the core API with the given top-level fields.
-func object(kind, namespace, name string, fields map[string]any) *unstructured.Unstructured {
-	u := &unstructured.Unstructured{Object: fields}
-	u.SetAPIVersion("v1")
-	u.SetKind(kind)
-	u.SetNamespace(namespace)
-	u.SetName(name)
-	return u
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/git"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -27,7 +28,7 @@ func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, 
 	open := wants
 	if existing != nil {
 		// Another project can name this cluster and its data. The nodes of a Compose project mount its own folder.
-		existing.Unasked = !answer.Exists && (slices.Contains(existing.Folders, kube.RealRoot(w.Config)) ||
+		existing.Unasked = !answer.Exists && (slices.Contains(existing.Folders, render.RealRoot(w.Config)) ||
 			!slices.ContainsFunc(wants, func(want consent.Want) bool { return want.Kind == consent.Data }))
 		open = consent.Open(wants, existing.Has(wants))
 	}

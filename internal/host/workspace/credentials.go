@@ -5,7 +5,7 @@ import (
 	"context"
 	"maps"
 
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
 )
@@ -20,7 +20,7 @@ func (w *Workspace) Credentials(ctx context.Context) (map[string]string, error) 
 	if _, err := w.Desired(ctx); err != nil {
 		return nil, err
 	}
-	maps.Copy(values, kube.ComposePasswords(*w.Config.Stack))
+	maps.Copy(values, render.ComposePasswords(*w.Config.Stack))
 	return values, nil
 }
 

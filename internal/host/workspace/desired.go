@@ -8,10 +8,10 @@ import (
 	"slices"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
 	"github.com/paws360/pawskind/internal/host/project/detect"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -31,7 +31,7 @@ func (w *Workspace) Desired(ctx context.Context) (*v1alpha1.PawsEnvironment, err
 			return nil, err
 		}
 	}
-	return kube.Environment(w.Config)
+	return render.Environment(w.Config)
 }
 
 // ReadStack reads what the project's files declare.
@@ -54,7 +54,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 				})
 			}
 		}
-		stack.Notes = append(stack.Notes, kube.Notes(stack)...)
+		stack.Notes = append(stack.Notes, render.Notes(stack)...)
 		return stack, err
 	}
 	if config.Compose != "" {
@@ -64,7 +64,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 		}
 		if stack, err = compose.ReadWith(ctx, config.Root, file, config.ComposeOptions, compose.Databases{
 			Choices: config.Databases,
-			Stored:  kube.StoredDatabases(cmp.Or(config.ShapeOf, config.ClusterData()), config.Namespace),
+			Stored:  render.StoredDatabases(cmp.Or(config.ShapeOf, config.ClusterData()), config.Namespace),
 		}); err != nil {
 			return stack, err
 		}
@@ -81,7 +81,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 		})
 	}
 	stack = config.Hide(stack.Merge(config.Apps))
-	stack.Notes = append(stack.Notes, kube.Notes(stack)...)
+	stack.Notes = append(stack.Notes, render.Notes(stack)...)
 	for i := range stack.Apps {
 		if err := completeKind(&stack.Apps[i]); err != nil {
 			return stack, err

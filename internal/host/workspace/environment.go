@@ -5,6 +5,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // NamedEnvironment returns the environment of the cluster that the command names, or else the project's.
@@ -45,7 +46,7 @@ func (w *Workspace) environmentAt(ctx context.Context, client *kube.Client) (*v1
 
 // EnvironmentName returns the name of the project's environment.
 func (w *Workspace) EnvironmentName() (string, error) {
-	env, err := kube.Environment(w.Config)
+	env, err := render.Environment(w.Config)
 	if err != nil {
 		return "", err
 	}

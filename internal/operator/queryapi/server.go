@@ -25,9 +25,6 @@ import (
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
-// Port is the port on which the manager serves this API.
-const Port = 8082
-
 // inspectTimeout limits an inspection, which reads more than a probe.
 const inspectTimeout = 8 * time.Second
 

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/paws360/pawskind/internal/operator/observer"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 )
 
 // failing is a reader that always returns an error.
@@ -48,7 +49,7 @@ func TestServer_RequiresTheToken(t *testing.T) {
 		for method, what := range map[string]string{"GET": "health", "POST": "actions/switchover"} {
 			recorder := httptest.NewRecorder()
 			request := httptest.NewRequest(method, "/v1/namespaces/paws/environments/demo/"+what, http.NoBody)
-			request.Header.Set(TokenHeader, token)
+			request.Header.Set(operatorapi.TokenHeader, token)
 			s.handler().ServeHTTP(recorder, request)
 			require.Equal(t, code, recorder.Code, "%s with %q", what, token)
 		}
@@ -88,11 +89,11 @@ func TestActionResult(t *testing.T) {
 	for _, c := range []struct {
 		err    error
 		status int
-		body   ActionAnswer
+		body   operatorapi.ActionAnswer
 	}{
-		{nil, http.StatusOK, ActionAnswer{Leader: "patroni-2"}},
-		{late, http.StatusAccepted, ActionAnswer{Leader: "patroni-2"}},
-		{errors.New("patroni-1 refuses"), http.StatusBadGateway, ActionAnswer{Error: "patroni-1 refuses"}},
+		{nil, http.StatusOK, operatorapi.ActionAnswer{Leader: "patroni-2"}},
+		{late, http.StatusAccepted, operatorapi.ActionAnswer{Leader: "patroni-2"}},
+		{errors.New("patroni-1 refuses"), http.StatusBadGateway, operatorapi.ActionAnswer{Error: "patroni-1 refuses"}},
 	} {
 		status, body := actionResult("patroni-2", c.err)
 		require.Equal(t, c.status, status)
@@ -133,7 +134,7 @@ func TestServer_Answers(t *testing.T) {
 			s := &Server{Reader: c.reader, Observer: observer.New(c.reader, c.secrets), Version: "1.2.3", Token: right}
 			recorder := httptest.NewRecorder()
 			request := httptest.NewRequest(c.method, c.path, http.NoBody)
-			request.Header.Set(TokenHeader, "right")
+			request.Header.Set(operatorapi.TokenHeader, "right")
 			s.handler().ServeHTTP(recorder, request)
 			require.Equal(t, c.code, recorder.Code)
 			if c.body != "" {

@@ -13,50 +13,44 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-)
 
-// The token that every request needs. All pods of the cluster can reach the port, so access depends on the right to
-// read this Secret.
-const (
-	TokenSecret = "pawskind-api"
-	TokenKey    = "token"
-	TokenHeader = "X-Pawskind-Token"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 )
 
 // EnsureToken returns the token, and creates it if there is none.
 func EnsureToken(ctx context.Context, reader client.Reader, writer client.Writer, namespace string) (string, error) {
-	key := types.NamespacedName{Namespace: namespace, Name: TokenSecret}
+	key := types.NamespacedName{Namespace: namespace, Name: operatorapi.TokenSecret}
 	secret := &corev1.Secret{}
 	err := reader.Get(ctx, key, secret)
 	if apierrors.IsNotFound(err) {
 		secret = &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
-			Data:       map[string][]byte{TokenKey: []byte(rand.Text())},
+			Data:       map[string][]byte{operatorapi.TokenKey: []byte(rand.Text())},
 		}
 		if err = writer.Create(ctx, secret); apierrors.IsAlreadyExists(err) { // another manager created it
 			err = reader.Get(ctx, key, secret)
 		}
 	}
-	if err == nil && len(secret.Data[TokenKey]) == 0 {
-		err = fmt.Errorf("it has no %s", TokenKey)
+	if err == nil && len(secret.Data[operatorapi.TokenKey]) == 0 {
+		err = fmt.Errorf("it has no %s", operatorapi.TokenKey)
 	}
 	if err != nil {
 		return "", fmt.Errorf("the Secret %s of the query API: %w", key, err)
 	}
-	return string(secret.Data[TokenKey]), nil
+	return string(secret.Data[operatorapi.TokenKey]), nil
 }
 
 // requireToken rejects requests without the token.
 func (s *Server) requireToken(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
-		valid, err := s.isValid(request.Context(), request.Header.Get(TokenHeader))
+		valid, err := s.isValid(request.Context(), request.Header.Get(operatorapi.TokenHeader))
 		if err != nil {
-			answer(w, http.StatusInternalServerError, ActionAnswer{Error: err.Error()})
+			answer(w, http.StatusInternalServerError, operatorapi.ActionAnswer{Error: err.Error()})
 			return
 		}
 		if !valid {
-			answer(w, http.StatusForbidden, ActionAnswer{
-				Error: "the request lacks the token of the Secret " + TokenSecret,
+			answer(w, http.StatusForbidden, operatorapi.ActionAnswer{
+				Error: "the request lacks the token of the Secret " + operatorapi.TokenSecret,
 			})
 			return
 		}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -70,7 +70,7 @@ func (b *bench) starts(runs int) error {
 // provision creates a stack's volumes before the measurement, like pawskind up. Helper pods would
 // create them one by one, which takes longer than the rest of the start.
 func (p *plain) provision(ctx context.Context, namespace string) error {
-	claims := kube.Claims(&v1alpha1.PawsEnvironment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}})
+	claims := render.Claims(&v1alpha1.PawsEnvironment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}})
 	folders := []string{"exec", p.node, "install", "-d", "-m", "777"}
 	for _, claim := range claims {
 		folders = append(folders, path.Join(cluster.DataPath, claim.Namespace, claim.Name))

@@ -14,8 +14,10 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/test/security/attack"
 )
 
@@ -53,7 +55,7 @@ func NewTarget(ctx context.Context, config *project.Config, used *engine.Engine)
 	}
 	return Target{
 		RedisTLS: env.Spec.Redis.TLS,
-		Kube:     clientset, Namespace: config.Namespace, Operator: kube.OperatorNamespace,
+		Kube:     clientset, Namespace: config.Namespace, Operator: render.OperatorNamespace,
 		Image: image, Member: "patroni-2", Host: published(config),
 	}, nil
 }

@@ -19,8 +19,9 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/operator/queryapi"
+	"github.com/paws360/pawskind/internal/stack/operatorapi"
 )
 
 // Cluster answers as a cluster with one environment does.
@@ -83,13 +84,17 @@ func (c *Cluster) handler() http.Handler {
 			c.requests++
 			write(w, c.env)
 		})
-	system := "/api/v1/namespaces/" + kube.OperatorNamespace
-	mux.HandleFunc("GET "+system+"/secrets/"+queryapi.TokenSecret, func(w http.ResponseWriter, _ *http.Request) {
+	system := "/api/v1/namespaces/" + render.OperatorNamespace
+	mux.HandleFunc("GET "+system+"/secrets/"+operatorapi.TokenSecret, func(w http.ResponseWriter, _ *http.Request) {
 		write(w, corev1.Secret{
-			TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}, Data: map[string][]byte{queryapi.TokenKey: []byte("t")},
+			TypeMeta: metav1.TypeMeta{
+				APIVersion: "v1",
+				Kind:       "Secret",
+			},
+			Data: map[string][]byte{operatorapi.TokenKey: []byte("t")},
 		})
 	})
-	operator := fmt.Sprintf("%s/services/https:%s:%d/proxy/", system, kube.OperatorName, queryapi.Port)
+	operator := fmt.Sprintf("%s/services/https:%s:%d/proxy/", system, render.OperatorName, operatorapi.Port)
 	mux.HandleFunc("GET "+operator+"v1/version", func(w http.ResponseWriter, _ *http.Request) {
 		c.mu.Lock()
 		defer c.mu.Unlock()

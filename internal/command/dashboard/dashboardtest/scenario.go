@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/traces"
@@ -129,7 +129,7 @@ const timeFormat = "2006-01-02T15:04:05.000000000Z07:00"
 // member returns a record of the operator about a member, as the agents send it.
 func member(at time.Time, m v1alpha1.MemberStatus) Row {
 	return Row{
-		"_time": at.UTC().Format(timeFormat), "_msg": m.Name + " changed", "namespace": kube.OperatorNamespace,
+		"_time": at.UTC().Format(timeFormat), "_msg": m.Name + " changed", "namespace": render.OperatorNamespace,
 		"pod": "pawskind-manager-1", "level": "info", logs.MemberKey: Namespace + "/" + m.Name,
 		logs.MemberComponent: m.Component, logs.MemberRole: m.Role, logs.MemberHealth: string(m.Health),
 		logs.MemberLag: m.Lag,
@@ -138,7 +138,7 @@ func member(at time.Time, m v1alpha1.MemberStatus) Row {
 
 func event(at time.Time, reason, text string) Row {
 	return Row{
-		"_time": at.UTC().Format(timeFormat), "_msg": text, "namespace": kube.OperatorNamespace,
+		"_time": at.UTC().Format(timeFormat), "_msg": text, "namespace": render.OperatorNamespace,
 		"pod": "pawskind-manager-1", "level": "info", "event": reason,
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
@@ -18,7 +19,7 @@ func Connect(ctx context.Context, w *workspace.Workspace) (*redis.Client, error)
 // connect connects to the Redis master by its port on this machine. Another program on that port gets no password.
 func connect(ctx context.Context, w *workspace.Workspace, user, key string) (*redis.Client, error) {
 	unreachable := problem.New(problem.DatabaseUnreachable, "cannot connect to Redis at port %d", w.Config.Ports.Redis)
-	stack, err := w.Databases(ctx)
+	stack, err := databases.Running(ctx, w)
 	if err != nil {
 		return nil, unreachable.Because(err)
 	}

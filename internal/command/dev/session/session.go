@@ -118,7 +118,7 @@ func (s *Session) Run(ctx context.Context, show func(Event)) error {
 
 // nameHosts gives the cluster's servers addresses on this machine, and writes the hooks that make runtimes know them.
 func (s *Session) nameHosts(ctx context.Context) error {
-	hosts, err := s.client.Hosts(ctx, s.env)
+	hosts, err := fetchHosts(ctx, s.client, s.env)
 	if err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func (s *Session) nameHosts(ctx context.Context) error {
 
 // runApp runs one app until it ends.
 func (s *Session) runApp(ctx context.Context, app App, place *dev.Place) error {
-	variables, err := s.client.AppVariables(ctx, s.env.Namespace, app.Name)
+	variables, err := fetchVariables(ctx, s.client, s.env.Namespace, app.Name)
 	if err != nil {
 		return err
 	}

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
@@ -56,7 +56,7 @@ func declaredFacts(ctx context.Context, w *workspace.Workspace) (*parity.Facts, 
 	if err != nil {
 		return nil, err
 	}
-	full, err := kube.WithDefaults(env)
+	full, err := render.WithDefaults(env)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +77,7 @@ func addVariables(ctx context.Context, w *workspace.Workspace, facts *parity.Fac
 	if _, err := w.Desired(ctx); err != nil { // reads the project's files
 		return err
 	}
-	kube.AddVariables(facts, *w.Config.Stack)
+	render.AddVariables(facts, *w.Config.Stack)
 	return nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/fault"
@@ -67,7 +68,7 @@ func (a *agents) open(ctx context.Context, databases []string) error {
 	if err != nil {
 		return fmt.Errorf("list the pods: %w", err)
 	}
-	operator, err := a.client.Kube.CoreV1().Pods(kube.OperatorNamespace).List(ctx, all)
+	operator, err := a.client.Kube.CoreV1().Pods(render.OperatorNamespace).List(ctx, all)
 	if err != nil {
 		return fmt.Errorf("find the operator: %w", err)
 	}
@@ -96,7 +97,7 @@ func (a *agents) open(ctx context.Context, databases []string) error {
 }
 
 func (a *agents) connect(ctx context.Context) error {
-	list, err := a.client.Kube.CoreV1().Pods(kube.AgentNamespace).List(ctx, metav1.ListOptions{})
+	list, err := a.client.Kube.CoreV1().Pods(render.AgentNamespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
 		return err
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/internal/stack/fault"
 	"github.com/paws360/pawskind/internal/stack/patroni"
@@ -168,11 +169,11 @@ func (r *Runner) awaitReconciled(ctx context.Context) error {
 
 // scaleOperator sets the operator's replicas and waits for them.
 func (r *Runner) scaleOperator(ctx context.Context, replicas int32) error {
-	deployments := r.Client.Kube.AppsV1().Deployments(kube.OperatorNamespace)
+	deployments := r.Client.Kube.AppsV1().Deployments(render.OperatorNamespace)
 	patch := fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas)
 	if _, err := deployments.Patch(
 		ctx,
-		kube.OperatorName,
+		render.OperatorName,
 		types.MergePatchType,
 		patch,
 		metav1.PatchOptions{},
@@ -180,7 +181,7 @@ func (r *Runner) scaleOperator(ctx context.Context, replicas int32) error {
 		return fmt.Errorf("scale the operator to %d: %w", replicas, err)
 	}
 	for {
-		d, err := deployments.Get(ctx, kube.OperatorName, metav1.GetOptions{})
+		d, err := deployments.Get(ctx, render.OperatorName, metav1.GetOptions{})
 		if err == nil && d.Status.ReadyReplicas == replicas && d.Status.Replicas == replicas {
 			return nil
 		}

@@ -11,10 +11,10 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
 	"github.com/paws360/pawskind/internal/host/project/detect"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -94,7 +94,7 @@ func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found
 	comparison := found.Compare(file, stack)
 	p.add(comparison.Fixes)
 	p.add(comparison.Missing)
-	p.Stack.Notes = append(kube.Notes(stack), p.Stack.Notes...)
+	p.Stack.Notes = append(render.Notes(stack), p.Stack.Notes...)
 	if len(comparison.Missing) > 0 {
 		p.Stack.Notes = append(p.Stack.Notes, found.Notes...)
 	}

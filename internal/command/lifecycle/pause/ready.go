@@ -29,7 +29,7 @@ func awaitWrites(ctx context.Context, w *workspace.Workspace) error {
 	}
 	var stack services.Environment
 	if err := retry(ctx, func(ctx context.Context) (err error) {
-		stack, err = w.Databases(ctx)
+		stack, err = databases.Running(ctx, w)
 		return err
 	}); err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/logs/search"
@@ -23,8 +24,8 @@ const (
 
 // otherServices are the namespaces of services outside the environment.
 var otherServices = map[string]string{
-	OperatorService:   kube.OperatorNamespace,
-	AgentService:      kube.AgentNamespace,
+	OperatorService:   render.OperatorNamespace,
+	AgentService:      render.AgentNamespace,
 	KubernetesService: "kube-system",
 }
 
@@ -79,7 +80,7 @@ func FilterOf(o Options, namespace string) (search.Filter, error) {
 		filter.Sources = append(filter.Sources, own)
 	}
 	if len(o.Services) == 0 && o.Text+o.Level+o.Trace+o.Query == "" {
-		filter.Events = search.Events{Operator: kube.OperatorNamespace, Environment: namespace}
+		filter.Events = search.Events{Operator: render.OperatorNamespace, Environment: namespace}
 	}
 	return filter, nil
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -145,7 +145,7 @@ func (a All) Load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	refs, err := ensure(ctx, own, kube.ImageNames(env), false)
+	refs, err := ensure(ctx, own, render.ImageNames(env), false)
 	if err != nil {
 		return err
 	}

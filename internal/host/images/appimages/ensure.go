@@ -11,9 +11,9 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/build"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 	apphealth "github.com/paws360/pawskind/internal/stack/app"
 )
@@ -55,7 +55,7 @@ func (b *Builder) Ensure(
 
 // ensureOne returns the reference of an app's image, or nothing if the nodes have to pull it.
 func (b *Builder) ensureOne(ctx context.Context, spec *v1alpha1.AppSpec) (string, error) {
-	name, local := kube.LocalApp(spec.Image)
+	name, local := render.LocalApp(spec.Image)
 	if !local {
 		if b.Engine.HasImage(ctx, spec.Image) {
 			return spec.Image, nil
@@ -73,7 +73,7 @@ func (b *Builder) ensureOne(ctx context.Context, spec *v1alpha1.AppSpec) (string
 		return "", err
 	}
 	if app.Container != nil {
-		kube.CompleteContainer(spec, app, image)
+		render.CompleteContainer(spec, app, image)
 		return image.Ref, nil
 	}
 	spec.Image, spec.User = image.Ref, image.User

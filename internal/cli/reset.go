@@ -1,0 +1,43 @@
+package cli
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/render"
+)
+
+func (r *root) reset() *cobra.Command {
+	var confirm string
+	c := &cobra.Command{
+		Use: "reset", Args: arguments(cobra.NoArgs),
+		Short:   "Delete the cluster, all data and the generated secrets",
+		Example: "  pawskind reset",
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			return app.Reset(c.Context(), confirm)
+		}),
+	}
+	c.Flags().StringVar(&confirm, "confirm", "", Phrase)
+	return c
+}
+
+// Reset deletes the cluster, all its data and the generated secrets.
+func (a *App) Reset(ctx context.Context, confirmation string) error {
+	if err := render.CheckData(a.Config.ClusterData()); err != nil {
+		return err
+	}
+	if err := a.confirmReset(confirmation, datadir.Describe(a.Config.ClusterData())); err != nil {
+		return err
+	}
+	p := a.Progress()
+	err := remove.Reset(ctx, a.Workspace, p)
+	_, seconds := p.Finish()
+	if err != nil {
+		return err
+	}
+	a.Done("Cluster, data and generated secrets are deleted (%.1f s).", seconds)
+	return nil
+}

@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// Run runs the command line and prints errors.
+func Run(ctx context.Context, programVersion string, args []string) error {
+	r := &root{ui: NewUI(false), programVersion: programVersion}
+	r.ui.Interrupted = ctx.Done()
+	command := r.command()
+	command.SetArgs(args)
+	err := command.ExecuteContext(ctx)
+	var status problem.Status
+	if errors.As(err, &status) { // the command has printed why
+		return err
+	}
+	if err != nil && ctx.Err() != nil && problem.Exit(err) != problem.ExitInterrupted {
+		err = problem.OrInterrupted(ctx, err)
+	}
+	if err != nil {
+		r.ui.Fail(err)
+	}
+	return err
+}
+
+// root is the root command with the flags that all commands share.
+type root struct {
+	ui             *UI
+	programVersion string
+	flags          struct {
+		config, output                  string
+		yes, quiet, verbose, noSymbols  bool
+		settings                        []string
+		name, provider, profile, nspace string
+		nodes, environment              string
+	}
+}
+
+func (r *root) command() *cobra.Command {
+	c := &cobra.Command{
+		Use:   "pawskind",
+		Short: "Run a production-like, highly available stack on this machine",
+		Long: `pawskind runs a stack on this machine as it runs in production: a 3-node etcd, a
+3-node PostgreSQL cluster under Patroni, Redis with Sentinel, and your applications.
+
+Settings come from flags, PAWSKIND_ variables and pawskind.yaml; the first one wins.
+Exit status: 0 success, 1 failure, 2 invalid input, 3 missing resources,
+4 unreachable, 5 unhealthy, 130 interrupted.`,
+		SilenceErrors: true, SilenceUsage: true,
+		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
+			return r.configureUI(strings.Fields(c.Annotations[formats]))
+		},
+	}
+	f := c.PersistentFlags()
+	f.StringVar(
+		&r.flags.config,
+		"config",
+		"",
+		"configuration file (default: the nearest pawskind.yaml in this folder or above)",
+	)
+	f.StringVarP(&r.flags.output, "output", "o", Text, "output: text, json or yaml")
+	f.BoolVarP(&r.flags.yes, "yes", "y", false, "answer yes to questions, except to those of reset and down --volumes")
+	f.BoolVarP(&r.flags.quiet, "quiet", "q", false, "print results only")
+	f.BoolVarP(&r.flags.verbose, "verbose", "v", false, "more detail")
+	f.BoolVar(&r.flags.noSymbols, "no-symbols", false, "plain text, without symbols and redrawn lines")
+	f.StringVar(&r.flags.name, "name", "", "name of the cluster")
+	f.StringVar(&r.flags.provider, "provider", "", "container engine: docker, podman or auto")
+	f.StringVar(&r.flags.nspace, "namespace", "", "namespace of the environment")
+	f.StringArrayVar(&r.flags.settings, "set", nil, "set a key of pawskind.yaml, such as ports.postgres=5433")
+	c.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError(err) })
+	r.addCommands(c)
+	complete(c, "output", Text, JSON, YAML)
+	complete(c, "provider", "auto", "docker", "podman")
+	r.asPlugin(c, os.Args[0])
+	return c
+}
+
+// complete sets the values that the shell proposes for a flag.
+func complete(c *cobra.Command, flag string, values ...string) {
+	if err := c.RegisterFlagCompletionFunc(
+		flag,
+		cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp),
+	); err != nil {
+		panic(err) // the command has no such flag
+	}
+}
+
+// usageError returns a problem with the command line.
+func usageError(err error) error {
+	return problem.New(problem.Usage, "%s", err)
+}
+
+// configureUI applies the flags to the UI. more are the output formats of the command besides the usual ones.
+func (r *root) configureUI(more []string) error {
+	rename, interrupted := r.ui.Rename, r.ui.Interrupted
+	*r.ui = *NewUI(r.flags.noSymbols)
+	r.ui.Rename, r.ui.Interrupted = rename, interrupted
+	r.ui.Format, r.ui.Yes, r.ui.Quiet, r.ui.Verbose = r.flags.output, r.flags.yes, r.flags.quiet, r.flags.verbose
+	if known := append([]string{Text, JSON, YAML}, more...); !slices.Contains(known, r.flags.output) {
+		r.ui.Format = Text
+		return usageError(fmt.Errorf("-o is %q and must be one of %s", r.flags.output, strings.Join(known, ", ")))
+	}
+	return nil
+}
+
+// app returns the App for the project that contains the working folder.
+func (r *root) app() (*App, error) {
+	folder, err := os.Getwd()
+	if err != nil {
+		return nil, fmt.Errorf("find the working folder: %w", err)
+	}
+	settings := map[string]string{}
+	for key, value := range map[string]string{
+		"name": r.flags.name, "provider": r.flags.provider, "profile": r.flags.profile,
+		"namespace": r.flags.nspace, "nodes": r.flags.nodes,
+	} {
+		if value != "" {
+			settings[key] = value
+		}
+	}
+	if r.flags.environment != "" {
+		file, err := filepath.Abs(r.flags.environment) // a path in a flag is relative to the working folder
+		if err != nil {
+			return nil, usageError(err)
+		}
+		settings["environment"] = file
+	}
+	for _, s := range r.flags.settings {
+		key, value, found := strings.Cut(s, "=")
+		if !found {
+			return nil, usageError(errors.New("--set needs KEY=VALUE, such as ports.postgres=5433"))
+		}
+		settings[key] = value
+	}
+	env := project.Environ(os.Environ())
+	if r.flags.config != "" {
+		env["PAWSKIND_CONFIG"] = r.flags.config
+	}
+	config, err := project.Load(folder, env, settings)
+	if err != nil {
+		return nil, err
+	}
+	return New(r.ui, config, r.programVersion), nil
+}
+
+// with returns a cobra function that loads the project and then calls do.
+func (r *root) with(do func(*cobra.Command, *App, []string) error) func(*cobra.Command, []string) error {
+	return func(c *cobra.Command, args []string) error {
+		app, err := r.app()
+		if err != nil {
+			return err
+		}
+		return do(c, app, args)
+	}
+}
+
+// call is with for a command without arguments and flags.
+func (r *root) call(do func(*App, context.Context) error) func(*cobra.Command, []string) error {
+	return r.with(func(c *cobra.Command, app *App, _ []string) error { return do(app, c.Context()) })
+}
+
+// arguments converts the errors of cobra's argument checks to problems.
+func arguments(check cobra.PositionalArgs) cobra.PositionalArgs {
+	return func(c *cobra.Command, args []string) error {
+		if err := check(c, args); err != nil {
+			return usageError(err)
+		}
+		return nil
+	}
+}
+
+// formats is the annotation of commands with more output formats than text, json and yaml.
+const formats = "formats"

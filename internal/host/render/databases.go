@@ -1,0 +1,249 @@
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/patroni"
+)
+
+// Keys of the environment's Secret with the passwords of a Compose file.
+const (
+	keyCompose         = "COMPOSE_"
+	keyComposePostgres = keyCompose + "POSTGRES_PASSWORD"
+	keyComposeRedis    = keyCompose + "REDIS_PASSWORD"
+	keyComposeSentinel = keyCompose + "SENTINEL_PASSWORD"
+)
+
+// addDatabases gives the databases the host names, logins and settings that the apps expect.
+func addDatabases(env *v1alpha1.PawsEnvironment, stack project.Stack) {
+	if db := stack.Postgres; db != nil {
+		spec := &env.Spec.Postgres
+		spec.Aliases, spec.Parameters = db.Aliases, postgresParameters(db.Parameters)
+		spec.Locale = cmp.Or(spec.Locale, db.Locale)
+		if db.PostGIS {
+			env.Annotations = map[string]string{annotationPostGIS: "true"}
+		}
+		if spec.Version == "" {
+			spec.Version = PostgresVersion(db.Version)
+		}
+		if db.User != "" {
+			spec.Access = "password"
+		}
+		if db.Trust {
+			spec.Access = "trust"
+		}
+		for _, login := range logins(db) {
+			spec.Users = append(spec.Users, v1alpha1.PostgresUserSpec{
+				Name: login.User, Database: login.Name, Databases: login.more, PasswordKey: login.key, Plaintext: true,
+				Superuser: login.Official,
+			})
+		}
+	}
+	if db := stack.Redis; db != nil {
+		env.Spec.Redis.Aliases, env.Spec.Redis.Parameters = db.Aliases, redisParameters(db.Parameters)
+		env.Spec.Redis.DefaultUser = &v1alpha1.RedisDefaultUserSpec{}
+		if db.Password != "" {
+			env.Spec.Redis.DefaultUser.PasswordKey = keyComposeRedis
+		}
+		if db.Sentinel != nil {
+			env.Spec.Redis.MasterName = db.Sentinel.MasterName
+			env.Spec.Redis.SentinelDefaultUser = &v1alpha1.RedisDefaultUserSpec{}
+			if db.Sentinel.Password != "" {
+				env.Spec.Redis.SentinelDefaultUser.PasswordKey = keyComposeSentinel
+			}
+		}
+	}
+	for _, r := range stack.Routes {
+		if !slices.ContainsFunc(env.Spec.Routes, func(own v1alpha1.RouteSpec) bool { return own.Name == r.Name }) {
+			env.Spec.Routes = append(env.Spec.Routes, routeSpec(r))
+		}
+	}
+}
+
+func routeSpec(r project.Route) v1alpha1.RouteSpec {
+	spec := v1alpha1.RouteSpec{Name: r.Name, Aliases: r.Aliases}
+	for _, p := range r.Ports {
+		port := v1alpha1.RoutePortSpec{Port: int32(p.Port), To: v1alpha1.RouteTarget(p.To)}
+		if p.HostPort != 0 {
+			port.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePort(p.HostPort)}
+		}
+		spec.Ports = append(spec.Ports, port)
+	}
+	return spec
+}
+
+// login is a user of the project's files with the key of its password.
+type login struct {
+	project.Login
+	key string
+	// more are databases of other servers that the user has, too.
+	more []string
+}
+
+// logins returns the users of all PostgreSQL servers that the cluster replaces. One without a password gets that of the
+// superuser.
+func logins(db *project.Database) []login {
+	var list []login
+	for i, l := range db.Logins() {
+		if first := slices.IndexFunc(list, func(other login) bool { return other.User == l.User }); first >= 0 {
+			if l.Name != list[first].Name && !slices.Contains(list[first].more, l.Name) {
+				list[first].more = append(list[first].more, l.Name)
+			}
+			continue
+		}
+		one := login{Login: l, key: keyComposePostgres}
+		if i > 0 {
+			one.key = fmt.Sprintf("%s_%d", keyComposePostgres, i+1)
+		}
+		if l.Password == "" && !db.Trust {
+			one.key = naming.KeyPostgresPassword
+		}
+		list = append(list, one)
+	}
+	return list
+}
+
+// PostgresVersion returns the version that runs in place of the wanted one: the next newer one that there is. Without a
+// wanted version, it is the default.
+func PostgresVersion(wanted string) string {
+	major, _, _ := strings.Cut(wanted, ".")
+	number, err := strconv.Atoi(major)
+	if err != nil {
+		return ""
+	}
+	supported := images.PostgresVersions()
+	slices.Sort(supported)
+	for _, version := range supported {
+		if n, _ := strconv.Atoi(version); n >= number {
+			return version
+		}
+	}
+	return supported[len(supported)-1]
+}
+
+// UseDefaultPostgres replaces a version that only the Compose file asks for by the default one. It returns false if the
+// user or existing data asks for it.
+func UseDefaultPostgres(c *project.Config, env *v1alpha1.PawsEnvironment) bool {
+	const usual = "17"
+	own, _ := c.Spec["postgres"].(map[string]any)
+	if c.Stack == nil || c.Stack.Postgres == nil || env.Spec.Postgres.Version == usual || own["version"] != nil ||
+		HasRun(c.ClusterData(), env.Namespace) {
+		return false
+	}
+	env.Spec.Postgres.Version = usual
+	return true
+}
+
+// managedParameters are settings of a single server that a replicated one has from its operator.
+var managedParameters = []string{
+	"password_encryption", "hba_file", "ident_file", "config_file", "data_directory", "external_pid_file",
+	"listen_addresses", "port", "primary_conninfo", "primary_slot_name", "synchronous_standby_names", "fsync",
+	"full_page_writes", "archive_mode", "archive_command", "archive_library", "archive_cleanup_command",
+	"restore_command", "recovery_end_command", "session_preload_libraries", "local_preload_libraries",
+	"dynamic_library_path", "extension_control_path", "jit_provider", "logging_collector", "log_directory",
+}
+
+// postgresParameters returns the settings of a Compose file that the environment's PostgreSQL takes over.
+func postgresParameters(wanted map[string]string) map[string]string {
+	kept := maps.Clone(wanted)
+	maps.DeleteFunc(kept, func(name, value string) bool {
+		return slices.Contains(managedParameters, name) || strings.HasPrefix(name, "ssl") ||
+			strings.HasPrefix(name, "unix_socket_") ||
+			name == "synchronous_commit" && !slices.Contains([]string{"on", "remote_write", "remote_apply"}, value)
+	})
+	if len(kept) == 0 {
+		return nil
+	}
+	for _, name := range tooLow(kept) {
+		kept[name] = strconv.Itoa(patroni.Minimums[name])
+	}
+	return kept
+}
+
+// tooLow returns the settings that are lower than Patroni can apply.
+func tooLow(parameters map[string]string) []string {
+	var names []string
+	for name, minimum := range patroni.Minimums {
+		if value, err := strconv.Atoi(parameters[name]); err == nil && value < minimum {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// redisParameters returns the settings of a Compose file that the environment's Redis takes over.
+func redisParameters(wanted map[string]string) v1alpha1.RedisParametersSpec {
+	databases, _ := strconv.ParseInt(wanted["databases"], 10, 32)
+	return v1alpha1.RedisParametersSpec{
+		Databases: int32(databases), NotifyKeyspaceEvents: wanted["notify-keyspace-events"],
+		MaxmemoryPolicy: wanted["maxmemory-policy"],
+	}
+}
+
+// ComposePasswords returns the passwords of the Compose file by their keys in the environment's Secret. The users
+// postgres and paws360 exist in every environment, so their passwords replace those of the secrets file.
+func ComposePasswords(stack project.Stack) map[string]string {
+	passwords := map[string]string{}
+	if stack.Postgres != nil {
+		builtIn := map[string]string{
+			patroni.Superuser: naming.KeyPostgresPassword, naming.DatabaseUser: naming.KeyDatabasePassword,
+		}
+		for _, l := range logins(stack.Postgres) {
+			if l.Password != "" {
+				passwords[cmp.Or(builtIn[l.User], l.key)] = l.Password
+			}
+		}
+	}
+	if db := stack.Redis; db != nil && db.Password != "" {
+		passwords[keyComposeRedis] = db.Password
+	}
+	if db := stack.Redis; db != nil && db.Sentinel != nil && db.Sentinel.Password != "" {
+		passwords[keyComposeSentinel] = db.Sentinel.Password
+	}
+	return passwords
+}
+
+// Notes returns what a user should know of the databases of a stack.
+func Notes(stack project.Stack) []project.Note {
+	var notes []project.Note
+	if db := stack.Postgres; db != nil && db.Service != "" {
+		for _, name := range tooLow(db.Parameters) {
+			notes = append(notes, project.Note{Text: fmt.Sprintf(
+				"%s has %s = %d in the environment, not %s: Patroni applies no lower value",
+				db.Service, name, patroni.Minimums[name], db.Parameters[name],
+			)})
+		}
+		kept := postgresParameters(db.Parameters)
+		if dropped := slices.DeleteFunc(slices.Sorted(maps.Keys(db.Parameters)), func(name string) bool {
+			_, applies := kept[name]
+			return applies || name == "listen_addresses"
+		}); len(dropped) > 0 {
+			notes = append(notes, project.Note{Text: fmt.Sprintf(
+				"These settings of %s do not apply, because the operator sets them: %s", db.Service, strings.Join(dropped, ", "),
+			)})
+		}
+		if db.Version == "" {
+			notes = append(notes, project.Note{
+				Text: db.Service + " names no version, so it is PostgreSQL 17. To choose another, add to pawskind.yaml: " +
+					"spec: {postgres: {version: \"18\"}}",
+			})
+		}
+		if runs := PostgresVersion(db.Version); runs != db.Version {
+			notes = append(notes, project.Note{
+				Text: fmt.Sprintf("%s is PostgreSQL %s in the environment, not %s", db.Service, runs, db.Version),
+			})
+		}
+	}
+	return notes
+}
