@@ -124,6 +124,8 @@ linters:
         - name: context-as-argument
         - name: indent-error-flow
         - name: unreachable-code
+        - name: file-length-limit
+          arguments: [{max: 400}]
   # These exclusions apply to all linters.
   exclusions:
     generated: strict # files with the comment "Code generated ... DO NOT EDIT."
@@ -137,6 +139,10 @@ linters:
       - path: ^internal/command/diff/sources/offline\.go$
         text: SA1019
         linters: [staticcheck]
+      # The functions of a table share its signature.
+      - path: ^internal/command/(ci/expression/functions|dashboard/server)\.go$
+        text: is always nil
+        linters: [unparam]
       # Test helpers often have parameters with only one value, and tests need not close responses.
       - path: _test\.go
         linters: [bodyclose, unparam]

@@ -26,7 +26,7 @@ local-stop: $(PAWSKIND) ## Stop the stack; cluster and data are kept
 	@$(PAWSKIND) stop $(FLAGS)
 
 .PHONY: local-pause
-local-pause: $(PAWSKIND) ## Freeze the stack; it keeps its memory, but uses no processor
+local-pause: $(PAWSKIND) ## Freeze the stack; it keeps its memory, but uses no CPU
 	@$(PAWSKIND) pause $(FLAGS)
 
 .PHONY: local-resume
@@ -116,7 +116,7 @@ local-restore: $(PAWSKIND) ## Go back to saved data, by default the newest: FROM
 	@$(PAWSKIND) restore $(FROM) $(FLAGS)
 
 .PHONY: local-cleanup
-local-cleanup: $(PAWSKIND) ## List what takes room on the disk, and delete what can be made again
+local-cleanup: $(PAWSKIND) ## List what takes disk space, and delete what can be made again
 	@$(PAWSKIND) cleanup $(FLAGS)
 
 .PHONY: local-pull
@@ -299,7 +299,7 @@ test-release: images node-image ## Publish a release to a local registry; start 
 	@PAWSKIND_TEST_RELEASE=1 go test -count=1 -timeout 60m -v ./test/release
 
 .PHONY: test-arm64
-test-arm64: host build ## Build the images for arm64 and start their servers, under emulation on other processors
+test-arm64: host build ## Build the images for arm64 and start their servers, under emulation on other architectures
 	@hack/host/arm64.sh
 	@PAWSKIND_TEST_ARM64=1 go test -count=1 -timeout 60m -v -run RunOnARM64 ./test/release
 

@@ -1,4 +1,4 @@
-// Package config embeds the manifests of the operator, the log search and the metrics for the CLI.
+// Package config embeds the manifests of the operator, VictoriaLogs and the metrics for the CLI.
 package config
 
 import _ "embed"
@@ -15,7 +15,7 @@ var metrics []byte
 // Metrics returns the objects of the collector of metrics as a stream of YAML documents. They have no namespace.
 func Metrics() []byte { return metrics }
 
-// LogSearch returns the objects of the log search as a stream of YAML documents.
+// LogSearch returns the objects of VictoriaLogs as a stream of YAML documents.
 func LogSearch() []byte { return logSearch }
 
 // Manifests returns the operator's objects for a local cluster as a stream of YAML documents.

@@ -1057,7 +1057,7 @@ spec:
                     default: parity-target
                     description: |-
                       ConfigMap has the facts of the target in its key target.yaml, as pawskind
-                      parity lock writes them. The keys accept.yaml and rules.yaml are optional.
+                      diff lock writes them. The keys accept.yaml and rules.yaml are optional.
                     maxLength: 253
                     type: string
                   target:

@@ -28,7 +28,7 @@ echo "Compiling $base and $head without a cache. On 2 cores this takes 15 to 30 
 for revision in "$base" "$head"; do
   read -r elapsed user system < <(seconds "$revision")
   cpu=$(awk "BEGIN {printf \"%.0f\", $user + $system}")
-  printf '%s: %.0f s of processor time, %.0f s elapsed\n' "$revision" "$cpu" "$elapsed"
+  printf '%s: %.0f s of CPU time, %.0f s elapsed\n' "$revision" "$cpu" "$elapsed"
   first=${first:-$cpu}
 done
 awk "BEGIN {printf \"ratio: %.0f %%\n\", 100 * $cpu / $first}"

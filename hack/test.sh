@@ -52,7 +52,7 @@ beside() {
 }
 log=$(mktemp)
 export -f beside
-# A session of its own, because Linux first shares the processor between sessions: there, nice has no effect.
+# A session of its own, because Linux first shares the CPU between sessions: there, nice has no effect.
 $(command -v setsid) bash -c \
   'set -e; echo 19 2>/dev/null >"/proc/$$/autogroup" || true; renice -n 19 $$ >/dev/null; beside' >"$log" 2>&1 &
 job=$!

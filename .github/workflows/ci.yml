@@ -48,13 +48,18 @@ jobs:
     env:
       PAWSKIND_CI_PATHS: >-
         ${{ matrix.part != 'pawskind' && format('test/apps/{0}/**', matrix.part) ||
-        'api/** charts/** cmd/** config/** controllers/** hack/** images/** internal/** go.mod go.sum Makefile README.md docs/** test/podsecurity/** test/apps/*/Dockerfile pawskind.yaml .github/**' }}
+        'api/** charts/** cmd/** config/** controllers/** hack/** images/** internal/** go.mod go.sum Makefile README.md docs/** test/need/** test/podsecurity/** test/apps/*/Dockerfile pawskind.yaml .github/**' }}
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - if: matrix.part == 'pawskind'
         uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: go.mod
+      - if: matrix.part == 'pawskind' # the tests of dev compile Java
+        uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with:
+          distribution: temurin
+          java-version: "21"
       - if: matrix.part == 'backend'
         uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with:

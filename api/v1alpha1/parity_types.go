@@ -8,7 +8,7 @@ type ParitySpec struct {
 	Target string `json:"target"`
 
 	// ConfigMap has the facts of the target in its key target.yaml, as pawskind
-	// parity lock writes them. The keys accept.yaml and rules.yaml are optional.
+	// diff lock writes them. The keys accept.yaml and rules.yaml are optional.
 	// +kubebuilder:default="parity-target"
 	// +kubebuilder:validation:MaxLength=253
 	// +optional

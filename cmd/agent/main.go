@@ -48,7 +48,7 @@ func main() {
 func run() error {
 	state := flag.String("state-dir", "/var/lib/pawskind-agent", "folder on the node for the agent's state")
 	logs := flag.String("logs", "/var/log", "folder on the node with the logs of its pods")
-	search := flag.String("log-search", "", "address of the log search; empty to collect no logs")
+	search := flag.String("log-search", "", "address of VictoriaLogs; empty to collect no logs")
 	logging := zap.Options{}
 	logging.BindFlags(flag.CommandLine)
 	flag.Parse()

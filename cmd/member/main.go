@@ -19,7 +19,7 @@ import (
 )
 
 func main() {
-	// A member has a fraction of a processor, and the program stays in the memory of its pod.
+	// A member has a fraction of a CPU, and the program stays in the memory of its pod.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(20)
 	status, err := run(context.Background(), os.Args[1:])

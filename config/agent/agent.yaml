@@ -25,7 +25,7 @@ rules:
     resources: [pawsenvironments/status]
     verbs: [patch]
   - apiGroups: [""]
-    resources: [pods] # their services and roles, for the log search
+    resources: [pods] # their services and roles, for VictoriaLogs
     verbs: [list, watch]
   - apiGroups: [""]
     resources: [services] # those with paws360.io/all-ports

@@ -1,4 +1,4 @@
-# The log search. Its agents keep the lines while it does not run, so the stack works without it.
+# VictoriaLogs. Its agents keep the lines while it does not run, so the stack works without it.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -88,7 +88,7 @@ spec:
             - -loggerFormat=json
             - -loggerLevel=WARN
           env:
-            # Buffers and workers are sized by the number of processors.
+            # Buffers and workers are sized by the number of CPUs.
             - name: GOMAXPROCS
               value: "2"
           ports:

@@ -77,7 +77,7 @@ spec:
             - -loggerFormat=json
             - -loggerLevel=WARN
           env:
-            # Buffers and workers are sized by the number of processors.
+            # Buffers and workers are sized by the number of CPUs.
             - name: GOMAXPROCS
               value: "2"
           ports:

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"context"
+
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
@@ -19,5 +21,9 @@ func New(ui *UI, config *project.Config, version string) *App {
 			ui.Note(format, args...)
 		}
 	}
-	return &App{UI: ui, Workspace: &workspace.Workspace{Config: config, Notify: ui.Note, Detail: detail}, Version: version}
+	w := &workspace.Workspace{Notify: ui.Note, Detail: detail}
+	if config != nil {
+		w.Load(context.Background(), config)
+	}
+	return &App{UI: ui, Workspace: w, Version: version}
 }

@@ -82,13 +82,14 @@ type CIRun struct {
 // runStore returns the store of the project's runs. Without a pawskind.yaml, the root of the
 // repository is the project.
 func runStore(config *project.Config) (*artifacts.Store, error) {
+	local := config.Local()
 	if config.File == "" {
 		if repo, err := githook.Repository(context.Background(), config.Root); err == nil {
-			config.Root = repo
+			local = filepath.Join(repo, project.LocalFolder)
 		}
 	}
 	retention, err := artifacts.Retention(os.Getenv(artifacts.RetentionVariable))
-	return artifacts.Open(config.Local(), retention), err
+	return artifacts.Open(local, retention), err
 }
 
 // storedRuns returns the project's runs, the newest first, and their store.

@@ -16,7 +16,7 @@ func (r *root) cleanup() *cobra.Command {
 	c := &cobra.Command{
 		Use: "cleanup", Args: arguments(cobra.NoArgs),
 		Short: "List what uses disk space, and delete what can be made again",
-		Long: `Lists images, volumes, logs, snapshots and everything else that takes room, with the command
+		Long: `Lists images, volumes, logs, snapshots and everything else that takes disk space, with the command
 that deletes it. After a question it deletes only what nothing uses and what can be made again.
 Databases, snapshots and backups stay.`,
 		Example: `  pawskind cleanup --list
@@ -27,7 +27,8 @@ Databases, snapshots and backups stay.`,
 	return c
 }
 
-// Cleanup lists what takes room. Unless only the list is wanted, it asks, and then deletes what can be made again.
+// Cleanup lists what takes disk space. Unless only the list is wanted, it asks, and then deletes what can be made
+// again.
 func (a *App) Cleanup(ctx context.Context, list bool) error {
 	result, err := cleanup.Run(ctx, a.Workspace, a.UI, list)
 	if err != nil {
@@ -43,7 +44,7 @@ func (a *App) Cleanup(ctx context.Context, list bool) error {
 	})
 }
 
-// ShowRemovable prints what takes room, before the question whether to delete it.
+// ShowRemovable prints what takes disk space, before the question whether to delete it.
 func (ui *UI) ShowRemovable(r cleanup.Result) { ui.printCleanup(ui.Err, r) }
 
 func (ui *UI) printCleanup(out io.Writer, r cleanup.Result) {

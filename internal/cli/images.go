@@ -98,7 +98,7 @@ func (a *App) ImagesList(ctx context.Context) error {
 // ImagesBuild builds the missing ones of the named images, or of all. With force it also builds
 // existing ones.
 func (a *App) ImagesBuild(ctx context.Context, names []string, force bool) error {
-	if err := a.CheckRoom(ctx); err != nil {
+	if err := a.CheckDiskSpace(ctx); err != nil {
 		return err
 	}
 	_, err := withImages(a, func(all appimages.All) (any, error) { return nil, all.Build(ctx, names, force) })

@@ -27,7 +27,7 @@ type PullResult struct {
 
 // ImagesPull pulls newer versions of the finished images that the project's files name. The next start rolls them out.
 func (a *App) ImagesPull(ctx context.Context) error {
-	if err := a.CheckRoom(ctx); err != nil {
+	if err := a.CheckDiskSpace(ctx); err != nil {
 		return err
 	}
 	list, err := withImages(a, func(all appimages.All) ([]appimages.Pulled, error) { return all.PullNewer(ctx) })

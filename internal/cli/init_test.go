@@ -62,10 +62,8 @@ func TestInit_WritesConfiguration(t *testing.T) {
 
 	config, err := project.Load(folder, nil, nil)
 	require.NoError(t, err, "the other commands can read the file")
-	stack, err := workspace.ReadStack(t.Context(), config)
-	require.NoError(t, err)
-	config.Stack = &stack
-	require.NoError(t, config.ChoosePorts())
+	config = workspace.Read(t.Context(), config, t.TempDir())
+	require.NoError(t, config.Unread)
 	require.Equal(t, 5433, config.Ports.Postgres, "the Compose file publishes it")
 
 	out.Reset()

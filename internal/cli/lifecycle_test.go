@@ -120,7 +120,7 @@ func TestDescribeClocks_NamesWhatWasCompared(t *testing.T) {
 func TestCleanup_FailsWithoutAnEngine(t *testing.T) {
 	a := appIn(t, &UI{Out: io.Discard, Err: io.Discard})
 	t.Setenv("PATH", t.TempDir())
-	require.Error(t, a.Cleanup(t.Context(), true), "an empty list would say that nothing takes room")
+	require.Error(t, a.Cleanup(t.Context(), true), "an empty list would say that nothing takes disk space")
 }
 
 func TestPrintCleanup(t *testing.T) {

@@ -33,12 +33,12 @@ by themselves are restarted.`,
 	}
 }
 
-// Pause freezes the stack. It keeps its memory, but uses no processor.
+// Pause freezes the stack. It keeps its memory, but uses no CPU.
 func (a *App) Pause(ctx context.Context) error {
 	if err := pause.Pause(ctx, a.Workspace); err != nil {
 		return err
 	}
-	a.Done("Paused. It keeps its memory, but uses no processor. To continue: pawskind resume")
+	a.Done("Paused. It keeps its memory, but uses no CPU. To continue: pawskind resume")
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -78,7 +79,11 @@ func readProject(t *testing.T, root, changed string) (messages []error) {
 		_, err = plan.Find(t.Context(), root, "")
 		messages = append(messages, err)
 		quiet := func(string, ...any) {}
-		_, err = up.DryRun(t.Context(), &workspace.Workspace{Config: config, Notify: quiet}, up.Options{})
+		_, err = up.DryRun(
+			t.Context(),
+			&workspace.Workspace{Config: workspace.Read(context.Background(), config, config.ClusterData()), Notify: quiet},
+			up.Options{},
+		)
 	}
 	return append(messages, err)
 }

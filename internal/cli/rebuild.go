@@ -28,7 +28,7 @@ func (a *App) Rebuild(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	if err := a.CheckRoom(ctx); err != nil {
+	if err := a.CheckDiskSpace(ctx); err != nil {
 		return err
 	}
 	if err := a.AskConsent(ctx, a.ConfirmLoss, a.Existing(ctx, client)); err != nil {

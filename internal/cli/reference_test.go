@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/stack/drill"
+	"github.com/paws360/pawskind/internal/stack/fault"
 )
 
 // reference compares a page of docs/reference with its generated text, or writes it.
@@ -66,6 +67,10 @@ func TestReference_HasEachDrill(t *testing.T) {
 		"verdicts.\n\n| Name | What happens |\n|---|---|\n")
 	for _, s := range drill.Scenarios() {
 		fmt.Fprintf(&b, "| `%s` | %s |\n", s.Name, s.Title)
+	}
+	b.WriteString("\n## Faults\n\nInject one with `pawskind chaos FAULT TARGET`.\n\n| Fault | Effect |\n|---|---|\n")
+	for _, kind := range fault.Kinds() {
+		fmt.Fprintf(&b, "| `%s` | %s |\n", fault.Command(kind), fault.Effect(kind))
 	}
 	reference(t, "drills.md", b.String())
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -45,6 +46,9 @@ type root struct {
 		settings                        []string
 		name, provider, profile, nspace string
 		nodes, environment              string
+		timeout                         time.Duration
+		// timeoutSet tells a timeout of the command line from the default of the flag.
+		timeoutSet bool
 	}
 }
 
@@ -60,6 +64,7 @@ Exit status: 0 success, 1 failure, 2 invalid input, 3 missing resources,
 4 unreachable, 5 unhealthy, 130 interrupted.`,
 		SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(c *cobra.Command, _ []string) error {
+			r.flags.timeoutSet = c.Flags().Changed("timeout") && slices.Contains([]string{"up", "health"}, c.Name())
 			return r.configureUI(strings.Fields(c.Annotations[formats]))
 		},
 	}
@@ -129,6 +134,9 @@ func (r *root) app() (*App, error) {
 		if value != "" {
 			settings[key] = value
 		}
+	}
+	if r.flags.timeoutSet {
+		settings["timeout"] = max(r.flags.timeout, time.Nanosecond).String()
 	}
 	if r.flags.environment != "" {
 		file, err := filepath.Abs(r.flags.environment) // a path in a flag is relative to the working folder

@@ -12,6 +12,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/status"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
@@ -116,10 +117,8 @@ func (ui *UI) repeat(ctx context.Context, watch bool, show func() error) error {
 			_, _ = fmt.Fprint(screen, "\x1b[H\x1b[2J")
 		}
 		_, _ = screen.Write(page.Bytes())
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 2*time.Second) != nil {
 			return nil
-		case <-time.After(2 * time.Second):
 		}
 	}
 }

@@ -23,7 +23,6 @@ import (
 
 func (r *root) up() *cobra.Command {
 	var o UpOptions
-	var timeout time.Duration
 	var databasesOnly bool
 	c := &cobra.Command{
 		Use: "up", Aliases: []string{"start"}, Args: arguments(cobra.NoArgs),
@@ -37,9 +36,6 @@ it removes the cluster that it created. Data is always kept.`,
   pawskind up --dry-run
   pawskind up --databases-only`,
 		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
-			if c.Flags().Changed("timeout") {
-				app.Config.Timeout = timeout
-			}
 			if c.Flags().Changed("databases-only") {
 				o.DatabasesOnly = &databasesOnly
 			}
@@ -51,7 +47,7 @@ it removes the cluster that it created. Data is always kept.`,
 	complete(c, "profile", project.ProfileFull, project.ProfileFast)
 	c.Flags().StringVar(&r.flags.environment, "environment", "", "file of the PawsEnvironment, instead of the project's")
 	c.Flags().BoolVar(&o.Wait, "wait", true, "wait until everything is healthy")
-	c.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "how long to wait for a healthy environment")
+	c.Flags().DurationVar(&r.flags.timeout, "timeout", 5*time.Minute, "how long to wait for a healthy environment")
 	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "print what would be started, and start nothing")
 	c.Flags().StringSliceVar(&o.With, "with", nil,
 		"metrics: also collect the metrics of all services, until 'pawskind down'")

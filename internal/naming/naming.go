@@ -5,7 +5,7 @@ package naming
 import "fmt"
 
 // Environment is a PawsEnvironment. This package does not import the resource's type, because the program in the pods
-// of the databases uses it, too, and has to start with a tenth of a processor.
+// of the databases uses it, too, and has to start with a tenth of a CPU.
 type Environment interface{ GetName() string }
 
 // Labels of every object and pod of an environment.

@@ -60,7 +60,7 @@ var registry = map[Code]Entry{
 		"Fix the error that it printed, and run the command again"},
 
 	SearchFailed: {"LOGS", ExitNetwork,
-		"The log search does not run, or it refuses the query.",
+		"VictoriaLogs does not run, or it refuses the query.",
 		"Start it with pawskind up, or search with --grep, which also works without it"},
 	TraceMissing: {"LOGS", ExitValidation,
 		"No recorded request has this identifier.",

@@ -28,7 +28,7 @@ import (
 )
 
 var (
-	k8s       client.Client
+	k8s        client.Client
 	restConfig *rest.Config
 )
 

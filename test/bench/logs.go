@@ -30,7 +30,7 @@ import (
 
 const searchAddress = "127.0.0.1:29428"
 
-// logs measures the log search with one million lines, and then with this number of millions: how fast it takes them
+// logs measures VictoriaLogs with one million lines, and then with this number of millions: how fast it takes them
 // through the collector, how fast it finds some, and how much memory it uses. It runs with the limits that it has in a
 // cluster.
 func (b *bench) logs(millions int) error {
@@ -41,7 +41,7 @@ func (b *bench) logs(millions int) error {
 	}
 	build := exec.CommandContext(b.ctx, "go", "build", "-modfile=images/logs/program.mod", "-o", engine, image.Program)
 	if out, err := build.CombinedOutput(); err != nil {
-		return fmt.Errorf("compile the log search: %w: %s", err, out)
+		return fmt.Errorf("compile VictoriaLogs: %w: %s", err, out)
 	}
 	for _, size := range slices.Compact([]int{1, millions}) {
 		if err := b.logsOf(engine, size); err != nil {
@@ -264,7 +264,7 @@ func memory(pid int, name string) float64 {
 	return 0
 }
 
-// processor returns the seconds of processor time that a process has used.
+// processor returns the seconds of CPU time that a process has used.
 func processor(pid int) float64 {
 	content, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	fields := strings.Fields(string(content[bytes.LastIndexByte(content, ')')+1:]))

@@ -35,7 +35,11 @@ func serve(t *testing.T, env *v1alpha1.PawsEnvironment) (*dashboardtest.Cluster,
 	server, err := dashboard.New(dashboard.Options{
 		Open: func() (*workspace.Workspace, error) {
 			config, err := project.Load(folder, nil, map[string]string{"namespace": dashboardtest.Namespace})
-			return &workspace.Workspace{Config: config, Notify: t.Logf, Detail: t.Logf}, err
+			return &workspace.Workspace{
+				Config: workspace.Read(context.Background(), config, config.ClusterData()),
+				Notify: t.Logf,
+				Detail: t.Logf,
+			}, err
 		},
 		Dial: func(context.Context, *workspace.Workspace) (*kube.Client, error) { return client, nil },
 	}, 0)
@@ -245,5 +249,5 @@ func TestPage_AsksBeforeItActs(t *testing.T) {
 	b.await("document.querySelector('.selection .buttons button')")
 	_ = evaluate[any](b, `[...document.querySelectorAll('.selection button')]
 		.find((button) => button.innerText == 'Make leader…').click()`)
-	b.await("document.querySelector('dialog[open] code')?.innerText == 'pawskind switchover --to patroni-2'")
+	b.await("document.querySelector('dialog[open] code')?.innerText == 'pawskind postgres switchover --to patroni-2'")
 }

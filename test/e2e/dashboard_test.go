@@ -63,7 +63,7 @@ func TestDashboard_OfTheRunningStack(t *testing.T) {
 	}
 	click(next)
 	click("Make leader")
-	await("the command", "document.querySelector('dialog code').innerText == 'pawskind switchover --to "+next+"'")
+	await("the command", "document.querySelector('dialog code').innerText == 'pawskind postgres switchover --to "+next+"'")
 	_, err = chromedp.Run(ctx, chromedp.Evaluate[bool]("document.querySelector('dialog button.main').click() || true"))
 	require.NoError(t, err)
 	await("the new leader", leads(next))

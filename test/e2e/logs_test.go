@@ -30,7 +30,7 @@ func messages(t *testing.T, args ...string) []cli.LogMessage {
 	return list
 }
 
-// searched returns the answer of the log search to a LogsQL expression.
+// searched returns the answer of VictoriaLogs to a LogsQL expression.
 func searched(t *testing.T, query string) string {
 	t.Helper()
 	out, err := tryKubectl(t, "get", "--raw", "/api/v1/namespaces/pawskind-logs/services/http:logs:9428/proxy"+
@@ -60,7 +60,7 @@ func TestTC026LogSearch(t *testing.T) {
 	found := messages(t, "--trace", trace)
 	require.NotEmpty(t, found, "the newest lines are found at once")
 	require.Equal(t, "backend", found[0].Service)
-	eventually(t, longTimeout, "the log search has the request", func() bool {
+	eventually(t, longTimeout, "VictoriaLogs has the request", func() bool {
 		return strings.Contains(searched(t, "trace:="+trace), trace)
 	})
 
@@ -113,12 +113,12 @@ func TestLogs_FollowShowsNewLines(t *testing.T) {
 	})
 }
 
-// A container writes faster than anybody reads, and its pod is deleted at once. The log search is killed meanwhile, and
+// A container writes faster than anybody reads, and its pod is deleted at once. VictoriaLogs is killed meanwhile, and
 // again while it has the last lines only in its memory. No line is lost.
 func TestLogs_LoseNothing(t *testing.T) {
 	in(t, adds)
 	const lines = 200_000
-	pod := fmt.Sprint("flood-", time.Now().Unix()) // the log search still has the lines of an earlier run
+	pod := fmt.Sprint("flood-", time.Now().Unix()) // VictoriaLogs still has the lines of an earlier run
 	image := kubectl(t, "-n", "paws360", "get", "pod", "redis-1", "-o", "jsonpath={.spec.containers[0].image}")
 	write := fmt.Sprintf("seq -f 'flood %%.0f of a very busy program that writes long lines all the time' %d", lines)
 	// On a busy machine with cgroup v1, runc can fail to start a container: "unable to freeze".
@@ -136,7 +136,7 @@ func TestLogs_LoseNothing(t *testing.T) {
 			return strings.Contains(last, want)
 		}) {
 			t.Log(kubectl(t, "-n", "pawskind-agent", "logs", "--selector=app.kubernetes.io/part-of=paws360", "--tail=50"))
-			require.Contains(t, last, want, "the answer of the log search to %s", query)
+			require.Contains(t, last, want, "the answer of VictoriaLogs to %s", query)
 		}
 	}
 	has(fmt.Sprintf(`"flood %d"`, lines), "flood")

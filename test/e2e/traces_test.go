@@ -66,7 +66,7 @@ func TestTC034Tracing(t *testing.T) {
 	require.Equal(t, map[string]string{
 		"frontend": id, "backend": id, "primary": leader, "master": statusField(t, "redisMaster"),
 	}, answered)
-	eventually(t, 30*time.Second, "the log search has taken the messages of the new pods", func() bool {
+	eventually(t, 30*time.Second, "VictoriaLogs has taken the messages of the new pods", func() bool {
 		services := map[string]bool{}
 		for _, m := range trace(t, id).Logs {
 			services[m.Service] = true

@@ -17,6 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/need"
 )
 
 // scratch starts a server without data and without passwords.
@@ -34,7 +35,7 @@ func startPostgres(t *testing.T) string {
 	require.NoError(t, err)
 	used, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil || exec.Command(used.Kind, "image", "inspect", ref).Run() != nil {
-		t.Skip("run make images first")
+		need.Missing(t, "run make images first")
 	}
 	run := func(arguments ...string) string {
 		out, err := exec.Command(used.Kind, arguments...).Output()
@@ -65,7 +66,7 @@ func startFlyway(t *testing.T) func(folder, url, schema string) string {
 		found, err := filepath.Glob(filepath.Join(home, ".m2/repository", pattern))
 		require.NoError(t, err)
 		if len(found) == 0 {
-			t.Skip("build the sample backend first, which downloads Flyway: bin/pawskind ci --job unit")
+			need.Missing(t, "build the sample backend first, which downloads Flyway: bin/pawskind ci --job unit")
 		}
 		jars = append(jars, found...)
 	}

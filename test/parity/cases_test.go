@@ -2,6 +2,7 @@ package parity
 
 import (
 	"bytes"
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -41,7 +42,11 @@ func openProject(t *testing.T, folder string) *workspace.Workspace {
 	config, err := project.Load(folder, nil, nil)
 	require.NoError(t, err)
 	quiet := func(string, ...any) {}
-	return &workspace.Workspace{Config: config, Notify: quiet, Detail: quiet}
+	return &workspace.Workspace{
+		Config: workspace.Read(context.Background(), config, config.ClusterData()),
+		Notify: quiet,
+		Detail: quiet,
+	}
 }
 
 func TestCases_GiveTheDocumentedResult(t *testing.T) {

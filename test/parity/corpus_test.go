@@ -41,7 +41,10 @@ func here(t *testing.T) *parity.Facts {
 		{Name: "backend", Port: 8080, Env: map[string]string{"TZ": "UTC", "SPRING_JPA_HIBERNATE_DDL_AUTO": "validate"}},
 		{Name: "frontend", Port: 3000},
 	}}
-	env, err := render.Environment(&project.Config{Namespace: "paws360", Profile: project.ProfileFull, Stack: &stack})
+	env, err := render.Environment(
+		&project.Config{Namespace: "paws360", Profile: project.ProfileFull, Stack: stack},
+		t.TempDir(),
+	)
 	require.NoError(t, err)
 	env, err = render.WithDefaults(env)
 	require.NoError(t, err)

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// The types of all own code are checked for the other system and the other processor of a release. That finds what does
+// The types of all own code are checked for the other system and the other CPU of a release. That finds what does
 // not compile, and needs less time than to compile it.
 func TestPrograms_CompileForOtherPlatforms(t *testing.T) {
 	inCluster := []string{"./cmd/manager", "./cmd/agent", "./cmd/member", "./cmd/toolbox", "./cmd/pause"}

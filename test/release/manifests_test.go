@@ -15,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	"github.com/paws360/pawskind/test/need"
 )
 
 const version = "v1.2.3"
@@ -70,7 +72,7 @@ func pack(t *testing.T, file string, contents map[string]string) {
 func TestFormula_DownloadsTheArchiveOfEachPlatform(t *testing.T) {
 	ruby, err := exec.LookPath("ruby")
 	if err != nil {
-		t.Skip("needs ruby")
+		need.Missing(t, "needs ruby")
 	}
 	folder, downloads := release(t)
 	formula := filepath.Join(folder, "pawskind.rb")

@@ -88,7 +88,7 @@ func restoreBackup(ctx context.Context, w *workspace.Workspace, user workspace.U
 		return nil, err
 	}
 	defer unlock()
-	if err := w.CheckRoom(ctx); err != nil {
+	if err := w.CheckDiskSpace(ctx); err != nil {
 		return nil, err
 	}
 	b, _, err := progress.During(user, func(p *progress.Progress) (*Opened, error) {

@@ -47,7 +47,7 @@ func Save(ctx context.Context, w *workspace.Workspace, user workspace.User, o Or
 	if err := store.CheckSave(); err != nil {
 		return Saved{}, err
 	}
-	if err := w.CheckRoom(ctx); err != nil {
+	if err := w.CheckDiskSpace(ctx); err != nil {
 		return Saved{}, err
 	}
 	if o.Expired, err = k.confirm(user, o); err != nil {

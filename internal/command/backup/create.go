@@ -38,7 +38,7 @@ func (k Keeper) create(
 	err := errors.Join(confined.RemoveAll(draft.Folder), confined.MkdirAll(draft.Folder, 0o700))
 	for _, step := range steps {
 		if err == nil { // each starts a server with a copy of some of the data
-			err = k.CheckRoomFor(ctx, s.bytes)
+			err = k.CheckDiskSpaceFor(ctx, s.bytes)
 		}
 		if err == nil {
 			err = step()

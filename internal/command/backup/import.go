@@ -36,7 +36,7 @@ func (k Keeper) read(ctx context.Context, path, folder string) (backupformat.Dra
 		return b, err
 	}
 	defer func() { _ = in.Close() }()
-	if err := k.CheckRoomFor(ctx, 2*size); err != nil { // for a copy of the file, and for the server that reads it
+	if err := k.CheckDiskSpaceFor(ctx, 2*size); err != nil { // for a copy of the file, and for the server that reads it
 		return b, err
 	}
 	content, err := uncompressed(in)

@@ -74,7 +74,7 @@ func (k Keeper) image(ctx context.Context, name string) (scratch.Image, error) {
 
 // postgresImage returns the image with the environment's version of PostgreSQL.
 func (k Keeper) postgresImage(ctx context.Context) (scratch.Image, error) {
-	env, err := k.Desired(ctx)
+	env, err := k.Desired()
 	if err != nil {
 		return scratch.Image{}, err
 	}
@@ -83,7 +83,7 @@ func (k Keeper) postgresImage(ctx context.Context) (scratch.Image, error) {
 
 // newPostgres starts an empty server like the environment's, or of the version that is rehearsed.
 func (k Keeper) newPostgres(ctx context.Context) (*scratch.Postgres, error) {
-	env, err := k.Desired(ctx)
+	env, err := k.Desired()
 	if err != nil {
 		return nil, err
 	}

@@ -46,7 +46,7 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 	if err != nil {
 		return nil, problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
 	}
-	return opened, k.checkVersion(ctx, opened.PostgresVersion)
+	return opened, k.checkVersion(opened.PostgresVersion)
 }
 
 func (k Keeper) openFile(ctx context.Context, path string) (*Opened, error) {
@@ -63,8 +63,8 @@ func (k Keeper) openFile(ctx context.Context, path string) (*Opened, error) {
 }
 
 // checkVersion returns an error if a dump is of a newer PostgreSQL than the environment's, which could not read it.
-func (k Keeper) checkVersion(ctx context.Context, of string) error {
-	env, err := k.Desired(ctx)
+func (k Keeper) checkVersion(of string) error {
+	env, err := k.Desired()
 	if err != nil || of == "" {
 		return err
 	}

@@ -56,7 +56,7 @@ func (k Keeper) Restore(ctx context.Context, b backupformat.Draft) (kept string,
 			store.Remove(ctx, snapshotstore.Temporary)))
 	}
 	if err := t.postgres.clean(ctx); err != nil {
-		k.Progress.Note("WARNING: the replaced data still takes room in PostgreSQL, until the next restore: %s", err)
+		k.Progress.Note("WARNING: the replaced data still takes disk space in PostgreSQL, until the next restore: %s", err)
 	}
 	return present.Name, nil
 }
@@ -71,7 +71,7 @@ func (k Keeper) savePresent(ctx context.Context, store snapshot.Keeper) (snapsho
 
 // checkRoom returns an error if the members of PostgreSQL have no room for the databases of a backup beside their own.
 func (k Keeper) checkRoom(ctx context.Context, m backupformat.Manifest) error {
-	env, err := k.Desired(ctx)
+	env, err := k.Desired()
 	if err != nil {
 		return err
 	}
@@ -79,7 +79,7 @@ func (k Keeper) checkRoom(ctx context.Context, m backupformat.Manifest) error {
 	for _, d := range m.Postgres {
 		needed += d.Bytes * int64(env.Spec.Postgres.Replicas)
 	}
-	return k.CheckRoomFor(ctx, needed)
+	return k.CheckDiskSpaceFor(ctx, needed)
 }
 
 // prepare returns the changes that replace the data.

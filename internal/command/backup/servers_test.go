@@ -12,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/need"
 )
 
 // server is a PostgreSQL server in a container, with the user and the database shop.
@@ -25,7 +26,7 @@ func startPostgres(t *testing.T, version string) server {
 	t.Helper()
 	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil {
-		t.Skip("there is no container engine")
+		need.Missing(t, "there is no container engine")
 	}
 	ref := datadir.NewestImage(t.Context(), e, images.Postgres(version, false))
 	if ref == "" {

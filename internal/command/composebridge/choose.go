@@ -7,13 +7,15 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // Choose decides whether the apps stay in Docker Compose. Without a name, its project has the usual one.
-func Choose(ctx context.Context, c *project.Config, stay bool, name string) error {
+func Choose(ctx context.Context, w *workspace.Workspace, stay bool, name string) error {
+	c := w.Config
 	if !stay {
-		c.Join(nil)
+		w.Load(ctx, c.Joining(nil))
 		return nil
 	}
 	file := compose.Find(c.Root)
@@ -33,7 +35,7 @@ func Choose(ctx context.Context, c *project.Config, stay bool, name string) erro
 		}
 		name = loaded.Name
 	}
-	c.Join(&project.Joined{File: file, Name: name})
+	w.Load(ctx, c.Joining(&project.Joined{File: file, Name: name}))
 	return nil
 }
 

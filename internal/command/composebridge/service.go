@@ -20,13 +20,13 @@ type Service struct {
 
 // ChooseService makes the apps stay in a Compose project, and returns the service of that project with this name.
 func ChooseService(ctx context.Context, w *workspace.Workspace, composeProject, name string) (*Service, error) {
-	if err := Choose(ctx, w.Config, true, composeProject); err != nil {
+	if err := Choose(ctx, w, true, composeProject); err != nil {
 		return nil, err
 	}
-	if _, err := w.Desired(ctx); err != nil {
+	if err := w.Config.Unread; err != nil {
 		return nil, err
 	}
-	stack := *w.Config.Stack
+	stack := w.Config.Stack
 	if !slices.Contains(stack.DatabaseHosts(), strings.ToLower(name)) {
 		files := strings.Join(stack.Files, " and ")
 		return nil, problem.New(problem.ComposeInvalid, "%s is no database of %s", name, files).

@@ -21,7 +21,7 @@ func Check(ctx context.Context, w *workspace.Workspace) error {
 	if err != nil || joined == nil {
 		return err
 	}
-	if _, err := w.Desired(ctx); err != nil {
+	if err := w.Config.Unread; err != nil {
 		return err
 	}
 	e, err := w.Engine(ctx)

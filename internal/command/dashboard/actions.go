@@ -33,7 +33,7 @@ func faultKinds() []FaultKind {
 // allowed are the commands that the page can run. They change the running environment, and lose no data.
 var allowed = []*regexp.Regexp{
 	regexp.MustCompile(`^restart [a-z0-9][-a-z0-9]*$`),
-	regexp.MustCompile(`^switchover( --to [a-z0-9][-a-z0-9]*)?$`),
+	regexp.MustCompile(`^(postgres )?switchover( --to [a-z0-9][-a-z0-9]*)?$`),
 	regexp.MustCompile(`^chaos restore( [a-z0-9][-a-z0-9]*)*$`),
 	regexp.MustCompile(`^chaos (` + faultWords() + `) [a-z]+(/[a-z0-9][-a-z0-9]*)?( --duration [0-9]+[sm])?$`),
 }

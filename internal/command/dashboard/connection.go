@@ -52,7 +52,7 @@ func (c *connection) get(ctx context.Context) (*target, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := w.Desired(ctx); err != nil { // the cluster runs all the same
+	if err := w.Config.Unread; err != nil { // the cluster runs all the same
 		w.Notify("The addresses of the apps are unknown: %s", err)
 	}
 	c.current = &target{w, client, name, make(chan struct{})}

@@ -95,7 +95,7 @@ func searchProblem(err error) error {
 	if err == nil {
 		return nil
 	}
-	return problem.New(problem.SearchFailed, "the log search does not answer").Because(err)
+	return problem.New(problem.SearchFailed, "VictoriaLogs does not answer").Because(err)
 }
 
 func readHistory(ctx context.Context, t *target, period search.Period) (History, error) {

@@ -42,7 +42,11 @@ func openPage(t *testing.T) *page {
 	p.server, err = New(Options{
 		Open: func() (*workspace.Workspace, error) {
 			config, err := project.Load(p.folder, nil, map[string]string{"namespace": dashboardtest.Namespace})
-			return &workspace.Workspace{Config: config, Notify: t.Logf, Detail: t.Logf}, err
+			return &workspace.Workspace{
+				Config: workspace.Read(context.Background(), config, config.ClusterData()),
+				Notify: t.Logf,
+				Detail: t.Logf,
+			}, err
 		},
 		Dial: func(context.Context, *workspace.Workspace) (*kube.Client, error) { return client, nil },
 		Command: func(ctx context.Context, arguments ...string) *exec.Cmd {

@@ -25,17 +25,12 @@ func KindOf(folder string) string {
 	switch {
 	case folder == "":
 		return ""
-	case exists(folder, "package.json"):
+	case confined.Exists(folder, "package.json"):
 		return KindNode
-	case exists(folder, "pom.xml") && exists(folder, "src/main/java"):
+	case confined.Exists(folder, "pom.xml") && confined.Exists(folder, "src/main/java"):
 		return KindJava
 	}
 	return ""
-}
-
-func exists(path ...string) bool {
-	_, err := os.Stat(filepath.Join(path...))
-	return err == nil
 }
 
 // NodeCommand returns the command that runs a Node.js project for development: its script dev or start.

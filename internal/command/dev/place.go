@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/dev/names"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/toolbox/relay"
 )
 
@@ -69,10 +70,7 @@ func (p *Place) connectWithin(ctx context.Context, timeout time.Duration) error 
 		if err == nil || ctx.Err() != nil || time.Now().After(deadline) {
 			return err
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(100 * time.Millisecond):
-		}
+		_ = sleep.For(ctx, 100*time.Millisecond)
 	}
 }
 
@@ -117,10 +115,8 @@ func (p *Place) Await(ctx context.Context, address string) error {
 		if conn, err := net.DialTimeout("tcp", address, time.Second); err == nil {
 			_ = conn.Close()
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 200*time.Millisecond) != nil {
 			return ctx.Err()
-		case <-time.After(200 * time.Millisecond):
 		}
 	}
 	return nil

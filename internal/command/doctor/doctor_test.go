@@ -20,6 +20,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/logs"
@@ -103,8 +104,13 @@ func TestProjectFiles_FindTheLineToChange(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o644))
 	}
-	facts := readProjectFiles(t.Context(), &project.Config{Root: root, Compose: filepath.Join(root, "compose.yml")}).
-		facts("my-web")
+	facts := readProjectFiles(
+		t.Context(),
+		workspace.Read(t.Context(), &project.Config{Root: root, Compose: filepath.Join(root, "compose.yml")}, root),
+	).
+		facts(
+			"my-web",
+		)
 	require.Equal(t, "python manage.py migrate", facts.Migration)
 	require.False(t, facts.SQL)
 	for text, want := range map[string]string{

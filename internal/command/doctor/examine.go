@@ -116,7 +116,7 @@ func (x Examiner) examine(ctx context.Context, spec v1alpha1.AppSpec) Diagnosis 
 			continue
 		}
 		symptoms, err := x.symptoms(ctx, pod)
-		symptoms.WritableRoot = spec.Container != nil && !spec.Container.ReadOnly
+		symptoms.WritableRoot = !app.Container(spec).ReadOnly
 		if app.Silent(spec, symptoms.Listening) {
 			symptoms.Ready = false
 		}

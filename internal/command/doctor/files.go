@@ -13,7 +13,6 @@ import (
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
-	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/stack/app"
 )
 
@@ -27,10 +26,7 @@ type projectFiles struct {
 
 // readProjectFiles reads what it can. Without the files, doctor names keys of pawskind.yaml.
 func readProjectFiles(ctx context.Context, config *project.Config) projectFiles {
-	p := projectFiles{root: config.Root}
-	if stack, err := workspace.ReadStack(ctx, config); err == nil {
-		p.apps = stack.Apps
-	}
+	p := projectFiles{root: config.Root, apps: config.Stack.Apps}
 	if config.Compose != "" {
 		if loaded, err := compose.Load(ctx, config.Root, config.Compose, config.ComposeOptions); err == nil {
 			p.compose = loaded

@@ -13,7 +13,7 @@ func (k Keeper) Borrow(ctx context.Context, name string) error {
 	if err := k.CheckSave(); err != nil {
 		return err
 	}
-	if err := k.CheckRoom(ctx); err != nil {
+	if err := k.CheckDiskSpace(ctx); err != nil {
 		return err
 	}
 	copier, err := k.Copier(ctx)

@@ -35,7 +35,7 @@ func FollowBranch(ctx context.Context, w *workspace.Workspace, user workspace.Us
 		user.Note("The stack does not run, so its databases keep their data. Once it runs: pawskind snapshot switch")
 		return false, nil
 	}
-	env, err := w.Desired(ctx)
+	env, err := w.Desired()
 	if err != nil {
 		return false, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
@@ -34,7 +35,7 @@ func Save(ctx context.Context, w *workspace.Workspace, user workspace.User, name
 	if err := k.CheckSave(); err != nil {
 		return one, 0, err
 	}
-	if err := k.CheckRoom(ctx); err != nil {
+	if err := k.CheckDiskSpace(ctx); err != nil {
 		return one, 0, err
 	}
 	copier, err := k.Copier(ctx)
@@ -83,9 +84,12 @@ func Undo(ctx context.Context, w *workspace.Workspace, user up.User) error {
 
 // restoreAndStart puts the data of a snapshot, or with move the snapshot itself, in the place of the present data.
 func (k Keeper) restoreAndStart(ctx context.Context, user up.User, one snapshotstore.Snapshot, move bool) error {
-	k.Config.ShapeOf = k.Store().Data(one.Name) // the present data can be of another version
-	env, err := k.Desired(ctx)
-	k.Config.ShapeOf = ""
+	data := k.Store().Data(one.Name) // the present data can be of another version
+	config := workspace.Read(ctx, k.Config, data)
+	if config.Unread != nil {
+		return config.Unread
+	}
+	env, err := render.Environment(config, data)
 	if err != nil {
 		return err
 	}
@@ -111,6 +115,7 @@ func (k Keeper) restoreAndStart(ctx context.Context, user up.User, one snapshots
 	if kept != "" {
 		user.Done("The data is that of %s. To go back: pawskind snapshot undo", one.Name)
 	}
+	k.Load(ctx, k.Config) // for the data that is there now
 	return up.Up(ctx, k.Workspace, user, options)
 }
 

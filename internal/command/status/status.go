@@ -83,7 +83,7 @@ func (s *Status) readInside(ctx context.Context, w *workspace.Workspace) error {
 		return err
 	}
 	comparison.UpdateTarget(ctx, w, client, env)
-	if _, err := w.Desired(ctx); err != nil { // the cluster runs all the same
+	if err := w.Config.Unread; err != nil { // the cluster runs all the same
 		w.Notify("The addresses of the apps are unknown: %s", err)
 	}
 	s.Environment, s.Namespace, s.Addresses = env.Name, env.Namespace, w.Addresses(env)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci/mask"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 func TestBundle_HidesSecrets(t *testing.T) {
@@ -60,6 +61,6 @@ func TestHideStack_HidesTheVariablesOfTheComposeFile(t *testing.T) {
 	config, err := project.Load(root, nil, nil)
 	require.NoError(t, err)
 	b := newBundle("")
-	b.hideStack(t.Context(), config)
+	b.hideStack(workspace.Read(t.Context(), config, t.TempDir()))
 	require.Equal(t, "--token=***", b.masks.Text("--token=only-in-a-command"))
 }

@@ -30,7 +30,7 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 	b := newBundle(file)
 	values, _ := secrets.Read(w.Config.SecretsFile()) // a project that never started has none
 	b.hideProject(values, w.Config.Apps)
-	b.hideStack(ctx, w.Config)
+	b.hideStack(w.Config)
 	b.add("versions.yaml", func() (any, error) { return status.ReadVersions(ctx, w, version), nil })
 	if w.Config.File != "" {
 		b.add("pawskind.yaml", func() (any, error) { return confined.ReadFile(w.Config.File) })
@@ -47,9 +47,9 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 }
 
 // hideStack masks the secrets of the Compose file, which can write them into commands.
-func (b *bundle) hideStack(ctx context.Context, config *project.Config) {
-	stack, err := workspace.ReadStack(ctx, config)
-	if err != nil {
+func (b *bundle) hideStack(config *project.Config) {
+	stack := config.Stack
+	if config.Unread != nil {
 		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
 	}
 	b.hideProject(nil, stack.Apps)

@@ -14,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/app"
 )
 
 // keepEarlierApps leaves apps alone that run from an earlier start, but have no new image. Docker Compose does so, too.
@@ -81,10 +82,7 @@ func onlyAppsFailed(err error) bool {
 func hostGateway(ctx context.Context, env *v1alpha1.PawsEnvironment, c *cluster.Cluster) error {
 	var address string
 	for i := range env.Spec.Apps {
-		container := env.Spec.Apps[i].Container
-		if container == nil {
-			continue
-		}
+		container := app.Container(env.Spec.Apps[i])
 		for j := range container.Hosts {
 			if container.Hosts[j].Address != project.HostGateway {
 				continue

@@ -1,6 +1,7 @@
 package up
 
 import (
+	"context"
 	"errors"
 	"os"
 	"os/exec"
@@ -51,7 +52,11 @@ func (c clone) write(files map[string]string) {
 func (c clone) open(flags map[string]string) *workspace.Workspace {
 	config, err := project.Load(c.root, nil, flags)
 	require.NoError(c.t, err)
-	return &workspace.Workspace{Config: config, Notify: c.t.Logf, Detail: c.t.Logf}
+	return &workspace.Workspace{
+		Config: workspace.Read(context.Background(), config, config.ClusterData()),
+		Notify: c.t.Logf,
+		Detail: c.t.Logf,
+	}
 }
 
 func (c clone) preview() *Preview {
@@ -167,7 +172,7 @@ func TestPreview_ShowsNoSecretAndWritesNothing(t *testing.T) {
 func TestNewVolumes_OnlyDependenciesFollowTheImage(t *testing.T) {
 	w := newClone(t, map[string]string{"compose.yaml": web("volumes: [.:/app, /app/node_modules, /app/uploads, "+
 		"{type: volume, source: v, target: /a, volume: {subpath: link/x}}]") + "volumes: {v: {}}"}).open(nil)
-	env, err := w.Desired(t.Context())
+	env, err := w.Desired()
 	require.NoError(t, err)
 	c := env.Spec.Apps[0].Container
 	c.Mounts = append(c.Mounts, v1alpha1.AppMountSpec{Path: "/b", Claim: "volumes", SubPath: ".."}) // as spec can
@@ -182,7 +187,7 @@ func TestNewVolumes_OnlyDependenciesFollowTheImage(t *testing.T) {
 func TestOutgrown_NeedsTheFolderOnlyIfAServiceMountsIt(t *testing.T) {
 	for keys, needed := range map[string]int{"tty: true": 0, "volumes: [.:/app]": 1} {
 		w := newClone(t, map[string]string{"compose.yaml": web(keys)}).open(nil)
-		env, err := w.Desired(t.Context())
+		env, err := w.Desired()
 		require.NoError(t, err)
 		s := New(w, env, refusing{}, Options{})
 		_, err = s.outgrown(t.Context(), cluster.Record{}, cluster.Config{Mounts: render.HostFolders(w.Config)})

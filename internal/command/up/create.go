@@ -79,10 +79,7 @@ func (s *Start) clusterConfig(image string) cluster.Config {
 		if app.HostPort != 0 {
 			ports = append(ports, cluster.PortMapping{Host: int32(app.HostPort), Node: cluster.NodePort(app.HostPort)})
 		}
-		if app.Container == nil {
-			continue
-		}
-		for _, p := range app.Container.Ports {
+		for _, p := range app.OtherPorts() {
 			if p.HostPort != 0 {
 				ports = append(ports, cluster.PortMapping{
 					Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort), UDP: p.UDP,

@@ -22,7 +22,7 @@ func (s *Start) applyEnvironment(ctx context.Context) error {
 }
 
 func (s *Start) apply(ctx context.Context, env *v1alpha1.PawsEnvironment) error {
-	objects, err := render.Objects(env, *s.Config.Stack, s.secrets, s.previous)
+	objects, err := render.Objects(env, s.Config.Stack, s.secrets, s.previous)
 	if err != nil {
 		return err
 	}

@@ -33,4 +33,4 @@ func (s *Start) createFolders(context.Context) error {
 }
 
 // createSources creates the folders that apps mount.
-func (s *Start) createSources(context.Context) error { return render.CreateSources(*s.Config.Stack) }
+func (s *Start) createSources(context.Context) error { return render.CreateSources(s.Config.Stack) }

@@ -62,7 +62,7 @@ func (s *Start) loadAppImages(ctx context.Context) error {
 		return err
 	}
 	if s.creates() {
-		_ = s.builder().RemoveOutdated(ctx, cluster.Names(nodes), s.Config.Name, s.appRefs) // they only take room
+		_ = s.builder().RemoveOutdated(ctx, cluster.Names(nodes), s.Config.Name, s.appRefs) // they only take disk space
 	}
 	return s.load(ctx, nodes, s.appRefs)
 }

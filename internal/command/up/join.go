@@ -27,7 +27,7 @@ func (s *Start) joinCompose(ctx context.Context) error {
 		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
 	}
 	wanted := composebridge.Wanted{
-		Image: image, Node: cluster.ControlPlane(s.Config.Name), Ports: composebridge.Ports(*s.Config.Stack),
+		Image: image, Node: cluster.ControlPlane(s.Config.Name), Ports: composebridge.Ports(s.Config.Stack),
 		Project: joined.Name, Networks: s.Config.Stack.Networks, Names: s.Config.Stack.DatabaseHosts(),
 	}
 	program, err := os.Executable()

@@ -11,16 +11,16 @@ import (
 	"github.com/paws360/pawskind/internal/problem"
 )
 
-// startLogSearch installs the log search once the environment is healthy. The stack works without it, so an error is
+// startLogSearch installs VictoriaLogs once the environment is healthy. The stack works without it, so an error is
 // only a warning. Until it runs, the agents keep the lines.
 func (s *Start) startLogSearch(ctx context.Context) error {
 	err := s.installLogSearch(ctx)
 	s.Finish()
 	switch {
 	case ctx.Err() != nil:
-		s.Note("The log search is not started yet. The next 'pawskind up' starts it.")
+		s.Note("VictoriaLogs is not started yet. The next 'pawskind up' starts it.")
 	case err != nil:
-		s.user.Warn(problem.List{problem.New(problem.SearchFailed, "the log search was not started").Because(err)})
+		s.user.Warn(problem.List{problem.New(problem.SearchFailed, "VictoriaLogs was not started").Because(err)})
 	}
 	return nil
 }
@@ -29,7 +29,7 @@ func (s *Start) installLogSearch(ctx context.Context) error {
 	if s.Config.Profile == project.ProfileFast {
 		return s.client.RemoveLogSearch(ctx)
 	}
-	image, err := s.provide(ctx, "Starting the log search", images.Logs, kube.LogsClaim())
+	image, err := s.provide(ctx, "Starting VictoriaLogs", images.Logs, kube.LogsClaim())
 	if err != nil {
 		return err
 	}

@@ -45,3 +45,6 @@ func (s *Start) isUnpublished(address string) bool {
 		return strconv.Itoa(int(port)) == match[len(match)-1][1]
 	})
 }
+
+// keepPorts makes later commands use the ports of this start.
+func (s *Start) keepPorts(context.Context) error { return s.Config.KeepPorts() }

@@ -1,6 +1,7 @@
 package up
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -19,6 +20,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/test/need"
 )
 
 // These tests cause symptoms of docs/troubleshooting.md and apply the fixes. They use the real docker command with a
@@ -45,7 +47,11 @@ func check(t *testing.T, settings map[string]string) string {
 	var text strings.Builder
 	say := func(format string, args ...any) { _, _ = fmt.Fprintf(&text, format+"\n", args...) }
 	user := &reader{}
-	w := &workspace.Workspace{Config: config, Notify: say, Detail: say}
+	w := &workspace.Workspace{
+		Config: workspace.Read(context.Background(), config, config.ClusterData()),
+		Notify: say,
+		Detail: say,
+	}
 	err = New(w, &v1alpha1.PawsEnvironment{}, user, Options{}).checkHost(t.Context())
 	say("%s\n%v", user.warnings.Error(), err)
 	return text.String()
@@ -63,7 +69,7 @@ func freePort(t *testing.T) string {
 func socketOfEngine(t *testing.T) string {
 	t.Helper()
 	if _, err := exec.LookPath("docker"); err != nil {
-		t.Skip("the test needs the docker command")
+		need.Missing(t, "the test needs the docker command")
 	}
 	folder, err := os.MkdirTemp("", "engine") // other users cannot open t.TempDir()
 	require.NoError(t, err)

@@ -1,7 +1,6 @@
 package up
 
 import (
-	"context"
 	"fmt"
 	"maps"
 	"path"
@@ -41,12 +40,12 @@ type Preview struct {
 
 // NewPreview returns what a start would run. It needs neither a cluster nor a container engine, and writes nothing.
 // What the images of apps decide is not known yet.
-func NewPreview(ctx context.Context, w *workspace.Workspace) (*Preview, error) {
-	env, err := w.Desired(ctx)
+func NewPreview(w *workspace.Workspace) (*Preview, error) {
+	env, err := w.Desired()
 	if err != nil {
 		return nil, err
 	}
-	stack := *w.Config.Stack
+	stack := w.Config.Stack
 	hideSecrets(env, stack)
 	text, err := yaml.Marshal(env)
 	if err != nil {

@@ -106,7 +106,7 @@ func TestSteps_CreateOrContinue(t *testing.T) {
 		return list
 	}
 	s := newStart(Options{})
-	s.Config.Stack = &project.Stack{}
+	s.Config.Stack = project.Stack{}
 	s.state, s.engine = cluster.Absent, &engine.Engine{}
 	require.Equal(t, []string{
 		"preflight", "images", "images in the node image", "cluster created", "storage set up", "environment applied",

@@ -25,6 +25,7 @@ func steps() []step {
 		{run: (*Start).openData},
 		{run: (*Start).ensureSecrets},
 		{run: (*Start).createFolders},
+		{run: (*Start).keepPorts},
 		{when: (*Start).creates, run: (*Start).warnOfBuilds},
 
 		// An existing cluster is started and updated. Otherwise there is a new one.

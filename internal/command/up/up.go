@@ -58,7 +58,7 @@ type Result struct {
 
 // Up starts the stack from any state. It holds the project's lock meanwhile.
 func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error {
-	if err := o.choose(ctx, w.Config); err != nil {
+	if err := o.choose(ctx, w); err != nil {
 		return err
 	}
 	if len(o.With) > 0 && !o.Wait {
@@ -70,7 +70,7 @@ func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error
 		return err
 	}
 	defer unlock()
-	env, err := w.Desired(ctx)
+	env, err := w.Desired()
 	if err != nil {
 		return err
 	}
@@ -95,11 +95,10 @@ func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error
 
 // DryRun returns what Up would run with these options, and starts nothing.
 func DryRun(ctx context.Context, w *workspace.Workspace, o Options) (*Preview, error) {
-	if err := o.choose(ctx, w.Config); err != nil {
+	if err := o.choose(ctx, w); err != nil {
 		return nil, err
 	}
-	w.Config.DryRun = true
-	return NewPreview(ctx, w)
+	return NewPreview(w)
 }
 
 // Again returns the options that start the running environment again with all that it has.
@@ -116,7 +115,7 @@ func Again(ctx context.Context, w *workspace.Workspace) Options {
 }
 
 // choose checks the options, and sets whether the apps stay in Docker Compose.
-func (o Options) choose(ctx context.Context, config *project.Config) error {
+func (o Options) choose(ctx context.Context, w *workspace.Workspace) error {
 	for _, option := range o.With {
 		if option != Metrics {
 			return problem.New(problem.Usage, "there is no option %s", option).Do("Use --with %s", Metrics)
@@ -125,5 +124,5 @@ func (o Options) choose(ctx context.Context, config *project.Config) error {
 	if o.DatabasesOnly == nil {
 		return nil
 	}
-	return composebridge.Choose(ctx, config, *o.DatabasesOnly, "")
+	return composebridge.Choose(ctx, w, *o.DatabasesOnly, "")
 }

@@ -62,7 +62,7 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 	options := up.Again(ctx, m.Workspace)
 	err = m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.to) })
 	if err == nil {
-		err = tryVersion(m.Config, m.to, func() error { return m.arrive(ctx, saved) })
+		err = tryVersion(ctx, m.Workspace, m.to, func() error { return m.arrive(ctx, saved) })
 	}
 	if err != nil {
 		return m.stay(ctx, saved, err)
@@ -84,7 +84,7 @@ func (m major) alone(do func(*progress.Progress) error) error {
 
 // rehearse restores a copy of the data into the new version, while the stack runs on.
 func (m major) rehearse(ctx context.Context) error {
-	if err := errors.Join(m.snapshots().CheckSave(), m.CheckRoom(ctx)); err != nil {
+	if err := errors.Join(m.snapshots().CheckSave(), m.CheckDiskSpace(ctx)); err != nil {
 		return err
 	}
 	began := time.Now()

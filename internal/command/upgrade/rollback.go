@@ -9,35 +9,36 @@ import (
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // tryVersion sets the version of PostgreSQL in pawskind.yaml and runs a function. After an error, it puts the earlier
 // text back.
-func tryVersion(config *project.Config, version string, do func() error) error {
-	before, after, err := config.Edit([]project.Change{{Path: []string{"spec", "postgres", "version"}, Value: version}})
+func tryVersion(ctx context.Context, w *workspace.Workspace, version string, do func() error) error {
+	before, after, err := w.Config.Edit([]project.Change{{Path: []string{"spec", "postgres", "version"}, Value: version}})
 	if err != nil {
 		return err
 	}
-	if err = config.Rewrite(after); err == nil {
+	if err = w.Rewrite(ctx, after); err == nil {
 		err = do()
 	}
 	if err != nil {
-		return errors.Join(err, putBack(config, before, after))
+		return errors.Join(err, putBack(context.WithoutCancel(ctx), w, before, after))
 	}
 	return nil
 }
 
 // putBack writes the earlier text of pawskind.yaml, unless the file was changed meanwhile. If there was none, it
 // deletes the file.
-func putBack(config *project.Config, before, after []byte) error {
-	if text, err := confined.ReadFile(config.File); err == nil && !bytes.Equal(text, after) {
+func putBack(ctx context.Context, w *workspace.Workspace, before, after []byte) error {
+	if text, err := confined.ReadFile(w.Config.File); err == nil && !bytes.Equal(text, after) {
 		return problem.New(problem.ConfigInvalid, "%s was changed meanwhile", project.File).
 			Do("Set spec.postgres.version to the version from before")
 	}
-	err := config.Rewrite(before)
+	err := w.Rewrite(ctx, before)
 	if err == nil && before == nil {
-		err = confined.Remove(config.File)
+		err = confined.Remove(w.Config.File)
 	}
 	return err
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 func TestTryVersion_PutsTheFileBackAfterAnError(t *testing.T) {
@@ -37,7 +38,7 @@ func TestTryVersion_PutsTheFileBackAfterAnError(t *testing.T) {
 			write(c.before)
 			config, err := project.Load(root, nil, nil)
 			require.NoError(t, err)
-			err = tryVersion(config, "18", func() error {
+			err = tryVersion(t.Context(), &workspace.Workspace{Config: config}, "18", func() error {
 				text, err := os.ReadFile(file)
 				require.NoError(t, err)
 				require.Contains(t, string(text), `version: "18"`)

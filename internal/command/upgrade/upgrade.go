@@ -39,7 +39,7 @@ func Run(ctx context.Context, w *workspace.Workspace, user up.User, o Options) (
 		return nil, err
 	}
 	defer unlock()
-	if err := w.CheckRoom(ctx); err != nil {
+	if err := w.CheckDiskSpace(ctx); err != nil {
 		return nil, err
 	}
 	result, _, err := progress.During(user, func(p *progress.Progress) (Result, error) {

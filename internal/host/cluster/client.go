@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // RESTConfig returns the client configuration for the cluster's own context, not for the current
@@ -47,7 +48,7 @@ func (c *Cluster) EarlyRESTConfig(ctx context.Context) (*rest.Config, error) {
 			}
 			return withHigherLimits(config), nil
 		}
-		if err := pause(ctx, 300*time.Millisecond); err != nil {
+		if err := sleep.For(ctx, 300*time.Millisecond); err != nil {
 			return nil, err
 		}
 	}
@@ -73,7 +74,7 @@ func WaitForAPI(ctx context.Context, config *rest.Config) error {
 		if err == nil {
 			return nil
 		}
-		if waiting := pause(ctx, 200*time.Millisecond); waiting != nil {
+		if waiting := sleep.For(ctx, 200*time.Millisecond); waiting != nil {
 			return problem.New(problem.APIUnreachable, "the Kubernetes API does not answer: %s", err)
 		}
 	}
@@ -110,15 +111,4 @@ func WriteRecord(ctx context.Context, client kubernetes.Interface, record Record
 		return fmt.Errorf("mark the cluster as complete: %w", err)
 	}
 	return nil
-}
-
-func pause(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-timer.C:
-		return nil
-	}
 }

@@ -156,3 +156,9 @@ func change(path string, inside func(*os.Root, string) error, outside func() err
 		func() (any, error) { return nil, outside() })
 	return err
 }
+
+// Exists reports whether a file or a folder has the path of these elements.
+func Exists(elements ...string) bool {
+	_, err := os.Stat(filepath.Join(elements...))
+	return err == nil
+}

@@ -22,7 +22,7 @@ func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
 		}
 		return value
 	}
-	stack := *c.Stack
+	stack := c.Stack
 	stack.Reads = append(sqlFiles(stack.Apps), stack.Reads...)
 	return List(Facts{
 		Own: repositoryOf(project.Resolve(c.Root)), Stack: stack, Apps: env.Spec.Apps, Resolve: project.Resolve,

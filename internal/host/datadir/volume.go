@@ -183,5 +183,5 @@ func UnfitSystem(folder string) string {
 	for syscall.Statfs(folder, &stat) != nil && folder != filepath.Dir(folder) {
 		folder = filepath.Dir(folder)
 	}
-	return unfitSystems[uint32(stat.Type)] //nolint:unconvert // the type differs between systems
+	return unfitSystems[uint32(stat.Type)]
 }

@@ -44,7 +44,7 @@ type Scripts struct {
 
 // New returns the scripts of a project, or nil if it has none.
 func New(config *project.Config, e *engine.Engine) *Scripts {
-	if config.Stack == nil || config.Stack.Postgres == nil || len(config.Stack.Postgres.InitScripts) == 0 {
+	if config.Stack.Postgres == nil || len(config.Stack.Postgres.InitScripts) == 0 {
 		return nil
 	}
 	return &Scripts{

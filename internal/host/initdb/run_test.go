@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/stack/patroni"
+	"github.com/paws360/pawskind/test/need"
 )
 
 // runInImage runs scripts in PostgreSQL's image, after a command in their folder. It returns their order.
@@ -20,7 +21,7 @@ func runInImage(t *testing.T, scripts map[string]string, before string) (order, 
 	t.Helper()
 	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil {
-		t.Skip("there is no container engine")
+		need.Missing(t, "there is no container engine")
 	}
 	ref := datadir.NewestImage(t.Context(), e, images.Postgres(images.DefaultPostgres, false))
 	if ref == "" {

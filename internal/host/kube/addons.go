@@ -9,6 +9,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // dnsPatch probes CoreDNS every second instead of every ten, because no member can resolve names
@@ -23,9 +25,9 @@ const dnsPatch = `{"spec":{"replicas":%d,"template":{"spec":{"containers":[{
 const cpuPatch = `{"spec":{"template":{"spec":{"containers":[{"name":%q,"resources":{"requests":{"cpu":%q}}}]}}}}`
 
 // cpuRequests are the CPU requests of the cluster's network. kubeadm sets none for kube-proxy,
-// which then gets almost no CPU time when a failover keeps all processors busy: Services were
+// which then gets almost no CPU time when a failover keeps all CPUs busy: Services were
 // updated seconds late. The request of kindnet is lowered in return, because it is idle once pods
-// have addresses, and five members of each component must fit on two processors.
+// have addresses, and five members of each component must fit on two CPUs.
 var cpuRequests = []struct{ daemonSet, container, cpu string }{
 	{"kindnet", "kindnet-cni", "20m"},
 	{"kube-proxy", "kube-proxy", "100m"},
@@ -71,7 +73,7 @@ func retryUntilCreated(ctx context.Context, change func() error) error {
 		if !apierrors.IsNotFound(err) && !apierrors.IsForbidden(err) {
 			return err
 		}
-		if pauseErr := sleep(ctx, 100*time.Millisecond); pauseErr != nil {
+		if pauseErr := sleep.For(ctx, 100*time.Millisecond); pauseErr != nil {
 			return errors.Join(pauseErr, err)
 		}
 	}

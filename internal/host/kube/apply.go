@@ -22,6 +22,7 @@ import (
 	"k8s.io/client-go/restmapper"
 
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // FieldOwner is the CLI's field manager in server-side apply.
@@ -86,7 +87,7 @@ func (c *Client) applyWithRetry(ctx context.Context, object *unstructured.Unstru
 			return refusedProblem(object, err)
 		}
 		c.mapper.Reset()
-		if err := sleep(ctx, 200*time.Millisecond); err != nil {
+		if err := sleep.For(ctx, 200*time.Millisecond); err != nil {
 			return err
 		}
 	}
@@ -139,15 +140,4 @@ func refusedProblem(object *unstructured.Unstructured, err error) error {
 		return problem.New(code, "%s %s is refused: %s", object.GetKind(), object.GetName(), strings.Join(causes, "; "))
 	}
 	return problem.New(code, "%s %s is refused", object.GetKind(), object.GetName()).Because(err)
-}
-
-func sleep(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-timer.C:
-		return nil
-	}
 }

@@ -117,7 +117,7 @@ func TestRelevantLine(t *testing.T) {
 }
 
 func TestStepFor(t *testing.T) {
-	env, err := render.Environment(configOf(project.ProfileFull))
+	env, err := render.Environment(configOf(project.ProfileFull), t.TempDir())
 	require.NoError(t, err)
 	env.Spec.Etcd.Replicas, env.Spec.Postgres.Replicas, env.Spec.Redis.Replicas, env.Spec.Redis.Sentinels = 3, 3, 3, 3
 	env.Generation = 2
@@ -169,7 +169,7 @@ func TestStepFor(t *testing.T) {
 }
 
 func TestWithReport_ReplacesOldStatus(t *testing.T) {
-	env, err := render.Environment(configOf(project.ProfileFast))
+	env, err := render.Environment(configOf(project.ProfileFast), t.TempDir())
 	require.NoError(t, err)
 	env.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionEtcdReady, Status: metav1.ConditionTrue}}
 	report := &health.Report{Components: []health.Component{

@@ -15,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // AddFault adds a fault to the environment's spec.
@@ -113,10 +114,8 @@ func (c *Client) AwaitEnvironment(
 		if err == nil && done(env) {
 			return env, nil
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, environmentPoll) != nil {
 			return env, ctx.Err()
-		case <-time.After(environmentPoll):
 		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/health"
 )
@@ -84,7 +85,7 @@ func (c *Client) Follow(
 				return nil, err
 			}
 		}
-		if err := sleep(ctx, followInterval); err != nil {
+		if err := sleep.For(ctx, followInterval); err != nil {
 			return nil, f.timeoutProblem(context.WithoutCancel(ctx), err)
 		}
 	}

@@ -16,21 +16,22 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
-// Namespace, name and port of the log search.
+// Namespace, name and port of VictoriaLogs.
 const (
 	LogsNamespace = "pawskind-logs"
 	logsName      = "logs"
 	logsPort      = 9428
 )
 
-// LogsClaim is the volume claim of the log search.
+// LogsClaim is the volume claim of VictoriaLogs.
 func LogsClaim() render.Claim {
 	return render.Claim{Namespace: LogsNamespace, Name: logsName, Size: "2Gi"}
 }
 
-// ApplyLogSearch installs the log search with this image. It does not wait until the search runs.
+// ApplyLogSearch installs VictoriaLogs with this image. It does not wait until the search runs.
 func (c *Client) ApplyLogSearch(ctx context.Context, image string) error {
 	manifests := bytes.Replace(config.LogSearch(), []byte(images.Repository(images.Logs)+":latest"), []byte(image), 1)
 	objects, err := render.Decode(manifests)
@@ -43,24 +44,24 @@ func (c *Client) ApplyLogSearch(ctx context.Context, image string) error {
 	return c.Apply(ctx, objects...)
 }
 
-// RemoveLogSearch removes the log search. Its data is kept.
+// RemoveLogSearch removes VictoriaLogs. Its data is kept.
 func (c *Client) RemoveLogSearch(ctx context.Context) error {
 	err := c.Kube.CoreV1().Namespaces().Delete(ctx, LogsNamespace, metav1.DeleteOptions{})
 	if err != nil && !apierrors.IsNotFound(err) {
-		return fmt.Errorf("remove the log search: %w", err)
+		return fmt.Errorf("remove VictoriaLogs: %w", err)
 	}
 	return nil
 }
 
-// AwaitLogSearch waits until the log search answers. After a start of the stack, that takes some seconds.
+// AwaitLogSearch waits until VictoriaLogs answers. After a start of the stack, that takes some seconds.
 func (c *Client) AwaitLogSearch(ctx context.Context) error {
 	for {
 		body, err := c.SearchLogs(ctx, "health", nil)
 		if err == nil {
 			return body.Close()
 		}
-		if apierrors.IsNotFound(err) || sleep(ctx, time.Second) != nil {
-			return problem.New(problem.SearchFailed, "the log search, which keeps the traces, does not answer").
+		if apierrors.IsNotFound(err) || sleep.For(ctx, time.Second) != nil {
+			return problem.New(problem.SearchFailed, "VictoriaLogs, which keeps the traces, does not answer").
 				Do("Start it with pawskind up; profile fast has none").Because(err)
 		}
 	}
@@ -69,7 +70,7 @@ func (c *Client) AwaitLogSearch(ctx context.Context) error {
 // searchTimeout limits the time until a search begins to answer.
 const searchTimeout = 20 * time.Second
 
-// SearchLogs requests a path of the log search. The caller closes the result.
+// SearchLogs requests a path of VictoriaLogs. The caller closes the result.
 func (c *Client) SearchLogs(ctx context.Context, path string, parameters map[string]string) (io.ReadCloser, error) {
 	return c.proxy(ctx, fmt.Sprintf("%s/services/http:%s:%d", LogsNamespace, logsName, logsPort), path, parameters)
 }

@@ -16,6 +16,8 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
+	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
@@ -95,7 +97,7 @@ func IsApp(pod *corev1.Pod) bool {
 // ended.
 func (c *Client) StartAgain(ctx context.Context, env *v1alpha1.PawsEnvironment) error {
 	for _, spec := range env.Spec.Apps {
-		if spec.Container == nil || spec.Once || spec.Container.Restart == v1alpha1.RestartAlways {
+		if spec.Once || app.Container(spec).Restart == v1alpha1.RestartAlways {
 			continue
 		}
 		list, err := c.Select(ctx, env.Namespace, spec.Name)
@@ -141,7 +143,7 @@ func (c *Client) awaitRollout(ctx context.Context, namespace, name string, wante
 				return nil
 			}
 		}
-		if err := sleep(ctx, 300*time.Millisecond); err != nil {
+		if err := sleep.For(ctx, 300*time.Millisecond); err != nil {
 			return problem.New(problem.EnvironmentTimeout, "%s is not ready again", name)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // Published is a service on a host port.
@@ -102,10 +103,8 @@ func (s Published) reach(ctx context.Context) error {
 		if err == nil {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, reachPause) != nil {
 			return err
-		case <-time.After(reachPause):
 		}
 	}
 }

@@ -51,7 +51,7 @@ func TestReach_WorksOnAnotherPortOrWithoutTheForwarder(t *testing.T) {
 	})
 	config := configOf(project.ProfileFull)
 	config.Bind = "127.0.0.1"
-	env, err := render.Environment(config)
+	env, err := render.Environment(config, t.TempDir())
 	require.NoError(t, err)
 	reach := func(address string, timeout time.Duration) error {
 		_, port, err := net.SplitHostPort(address)
@@ -91,5 +91,5 @@ func listen(t *testing.T, serve func(net.Conn)) string {
 
 func configOf(profile string) *project.Config {
 	stack := project.Stack{Apps: []project.App{{Name: "backend", HostPort: 8080}, {Name: "frontend", HostPort: 3000}}}
-	return &project.Config{Namespace: "paws360", Profile: profile, Stack: &stack}
+	return &project.Config{Namespace: "paws360", Profile: profile, Stack: stack}
 }

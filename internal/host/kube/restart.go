@@ -15,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
@@ -94,7 +95,7 @@ func (c *Client) RunAgain(ctx context.Context, namespace, name string) error {
 		if err == nil && job.UID != before.UID && job.Status.Succeeded > 0 {
 			return nil
 		}
-		if err := sleep(ctx, 300*time.Millisecond); err != nil {
+		if err := sleep.For(ctx, 300*time.Millisecond); err != nil {
 			return problem.New(problem.EnvironmentTimeout, "%s has not finished", name)
 		}
 	}
@@ -115,7 +116,7 @@ func (c *Client) replace(ctx context.Context, pod *corev1.Pod) error {
 		if !apierrors.IsTooManyRequests(err) {
 			return fmt.Errorf("restart %s: %w", pod.Name, err)
 		}
-		if err := sleep(ctx, time.Second); err != nil {
+		if err := sleep.For(ctx, time.Second); err != nil {
 			return problem.New(problem.EnvironmentTimeout, "%s was not restarted: another member of its component is down",
 				pod.Name)
 		}
@@ -125,7 +126,7 @@ func (c *Client) replace(ctx context.Context, pod *corev1.Pod) error {
 		if err == nil && successor.UID != pod.UID && pods.IsReady(successor) {
 			return nil
 		}
-		if err := sleep(ctx, 300*time.Millisecond); err != nil {
+		if err := sleep.For(ctx, 300*time.Millisecond); err != nil {
 			what := "its successor is not there yet"
 			if successor != nil {
 				what = pods.Waiting(successor)

@@ -12,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
@@ -75,7 +76,7 @@ func (c *Client) awaitOnly(ctx context.Context, namespace, app string, wanted fu
 		if err == nil && !slices.ContainsFunc(list, old) {
 			return nil
 		}
-		if sleep(ctx, 300*time.Millisecond) != nil {
+		if sleep.For(ctx, 300*time.Millisecond) != nil {
 			return problem.New(problem.EnvironmentTimeout, "the old pods of %s have not ended", app).Because(err)
 		}
 	}

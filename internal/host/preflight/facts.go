@@ -109,9 +109,6 @@ func requiredPorts(c *project.Config) []Port {
 		{Number: c.Ports.Postgres, Purpose: "PostgreSQL", Key: "ports.postgres"},
 		{Number: c.Ports.Redis, Purpose: "Redis", Key: "ports.redis"},
 	}
-	if c.Stack == nil {
-		return ports
-	}
 	for _, p := range c.Stack.PublishedRoutes() {
 		ports = append(ports, Port{Number: p.HostPort, Purpose: p.Service, Key: "ports: auto"})
 	}

@@ -33,6 +33,6 @@ func TestJudgeFolders_OnADriveOfWindows(t *testing.T) {
 func TestDisks_MeasuresTheVirtualMachine(t *testing.T) {
 	e := enginetest.New(t, "docker", "'image ls'*) echo redis:1 ;; run*) echo ' 1000000000' ;;")
 	e.InMachine, e.Root = true, "/var/lib/docker"
-	found := JudgeRoom(Disks(t.Context(), &project.Config{DataDir: t.TempDir()}, e.Engine))
+	found := JudgeDiskSpace(Disks(t.Context(), &project.Config{DataDir: t.TempDir()}, e.Engine))
 	require.ErrorContains(t, Errors(found), "1000 MB that are free at the virtual machine of docker")
 }

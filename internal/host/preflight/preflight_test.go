@@ -279,22 +279,22 @@ func TestFromLsof(t *testing.T) {
 	require.Equal(t, Holder{Name: "nc", PID: 12}, fromLsof("p12\ncnc\nf3\n"))
 }
 
-func TestJudgeRoom_LeavesTheRestToTheDatabases(t *testing.T) {
+func TestJudgeDiskSpace_LeavesTheRestToTheDatabases(t *testing.T) {
 	disks := []Disk{{Path: "/data", Free: giga, Device: 1}, {Path: "/engine", Free: giga, Device: 1}}
-	findings := JudgeRoom(disks)
+	findings := JudgeDiskSpace(disks)
 	require.Len(t, findings, 1, "both folders are on one disk")
 	require.Equal(t, Error, findings[0].Severity)
 	require.Contains(t, findings[0].Error(),
 		"the databases need the 1000 MB that are free at /data | Free some space: pawskind cleanup")
 	disks[0].Free = 3 * giga
-	require.Equal(t, Warning, JudgeRoom(disks)[0].Severity)
+	require.Equal(t, Warning, JudgeDiskSpace(disks)[0].Severity)
 	disks[0].Free = 6 * giga
-	require.Empty(t, JudgeRoom(disks))
+	require.Empty(t, JudgeDiskSpace(disks))
 }
 
-func TestJudgeRoomFor_CountsWhatIsWritten(t *testing.T) {
+func TestJudgeDiskSpaceFor_CountsWhatIsWritten(t *testing.T) {
 	disks := []Disk{{Path: "/data", Free: 6 * giga}}
-	require.Empty(t, JudgeRoomFor(disks, 4*giga))
-	require.ErrorContains(t, JudgeRoomFor(disks, 5*giga),
+	require.Empty(t, JudgeDiskSpaceFor(disks, 4*giga))
+	require.ErrorContains(t, JudgeDiskSpaceFor(disks, 5*giga),
 		"5000 MB are needed, and 2 GB for the databases, but 6000 MB are free at /data")
 }

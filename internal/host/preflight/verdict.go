@@ -235,18 +235,18 @@ func judgeDisks(f Facts) []Finding {
 	return judgeRoom(f.Disks, 0, "Insufficient disk space, cannot start: %d MB free at %s, 2 GB required")
 }
 
-// JudgeRoom judges the disks for a command that fills them while the databases run.
-func JudgeRoom(disks []Disk) []Finding {
+// JudgeDiskSpace judges the disks for a command that fills them while the databases run.
+func JudgeDiskSpace(disks []Disk) []Finding {
 	return judgeRoom(disks, 0, "Insufficient disk space: the databases need the %d MB that are free at %s")
 }
 
-// JudgeRoomFor returns an error for each disk that has no room for this many bytes beside the running databases.
-func JudgeRoomFor(disks []Disk, needed uint64) problem.List {
+// JudgeDiskSpaceFor returns an error for each disk that has no space for this many bytes beside the running databases.
+func JudgeDiskSpaceFor(disks []Disk, needed uint64) problem.List {
 	return Errors(judgeRoom(disks, needed, fmt.Sprintf("Insufficient disk space: %d MB are needed, and 2 GB for the "+
 		"databases, but %%d MB are free at %%s", needed/mega)))
 }
 
-// judgeRoom judges the disks for a command that writes this many bytes. The message has the free room and the folder.
+// judgeRoom judges the disks for a command that writes this many bytes. The message has the free space and the folder.
 func judgeRoom(disks []Disk, needed uint64, insufficient string) []Finding {
 	var found []Finding
 	seen := map[uint64]bool{}

@@ -121,9 +121,6 @@ func Kinds() []string {
 
 // HostPort returns the host port of an app, or 0 if it is not published.
 func (c *Config) HostPort(app string) int {
-	if c.Stack == nil {
-		return 0
-	}
 	for _, a := range c.Stack.Apps {
 		if a.Name == app {
 			return a.HostPort

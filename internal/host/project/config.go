@@ -35,7 +35,8 @@ const maxPort = 65535
 // File is the name of the configuration file.
 const File = "pawskind.yaml"
 
-// Config is the merged configuration from pawskind.yaml, environment variables and flags.
+// Config is the merged configuration from pawskind.yaml, environment variables and flags. Nobody changes it after it is
+// loaded: With, Joining and Rewrite return another one.
 type Config struct {
 	// reload reads the configuration again, with the same variables and flags.
 	reload func() (*Config, error)
@@ -66,9 +67,12 @@ type Config struct {
 	Databases map[string]string
 	// Apps are the apps that pawskind.yaml declares.
 	Apps []App
-	// Stack is everything that runs for the project: Apps and the services of Compose. It is nil until a command that
-	// needs it has read the Compose file.
-	Stack *Stack
+	// Stack is everything that runs for the project: Apps and the services of Compose. It is empty if Unread is set.
+	Stack Stack
+	// Unread is why the project's files cannot be read. Commands that do not need them work all the same.
+	Unread error
+	// settings is the configuration before With, or nil.
+	settings *Config
 	// Spec is merged into the spec of the PawsEnvironment.
 	Spec map[string]any
 	// Parity says what the environment is compared with.
@@ -79,8 +83,6 @@ type Config struct {
 	DataDir string
 	// DataIn chooses the place of new data. Existing data stays where it is.
 	DataIn string
-	// ShapeOf is a folder with data that the environment has to fit, if it is not that of the cluster.
-	ShapeOf string
 	// NodeImage replaces the node image that pawskind builds.
 	NodeImage string
 	// Environment is the absolute path of a PawsEnvironment file. If empty, the profile decides.
@@ -95,8 +97,6 @@ type Config struct {
 	// SourceIgnored is the line of pawskind.yaml that names a source. It has no effect, because a cloned repository could
 	// have a build run its scripts on this machine.
 	SourceIgnored string
-	// DryRun is set if nothing may be written.
-	DryRun bool
 	// Timeout limits the wait for a healthy environment.
 	Timeout time.Duration
 

@@ -1,6 +1,7 @@
 package project
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -117,3 +118,9 @@ func CheckCommand(test []string) []string {
 	}
 	return nil
 }
+
+// OtherPorts returns the ports of an app besides its main one.
+func (a App) OtherPorts() []Port { return cmp.Or(a.Container, &Container{}).Ports }
+
+// Volumes returns the folders and files that an app mounts.
+func (a App) Volumes() []Volume { return cmp.Or(a.Container, &Container{}).Volumes }

@@ -35,17 +35,12 @@ func (c *Config) Edit(changes []Change) (before, after []byte, err error) {
 }
 
 // Rewrite replaces pawskind.yaml and reads it again, with the variables and flags of this command.
-func (c *Config) Rewrite(content []byte) error {
+func (c *Config) Rewrite(content []byte) (*Config, error) {
 	file := c.editable()
 	if err := ReplaceFile(file, string(content)); err != nil {
-		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
+		return nil, problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 	}
-	config, err := c.reload()
-	if err != nil {
-		return err
-	}
-	*c = *config
-	return nil
+	return c.reload()
 }
 
 // ReplaceFile writes a new file in place of an existing one. It does not follow a symlink, which a repository can

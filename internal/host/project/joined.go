@@ -39,8 +39,13 @@ func (c *Config) Joined() (*Joined, error) {
 	return &joined, nil
 }
 
-// Join sets the Compose project that the cluster joins in this command. With nil, all services run in the cluster.
-func (c *Config) Join(joined *Joined) { c.joined, c.joining = joined, true }
+// Joining returns the settings for a cluster that joins this Compose project. With nil, all services run in the
+// cluster.
+func (c *Config) Joining(joined *Joined) *Config {
+	settings := *c.WithoutStack()
+	settings.joined, settings.joining = joined, true
+	return &settings
+}
 
 // KeepJoined makes later commands join the same project.
 func (c *Config) KeepJoined() error {

@@ -1,10 +1,12 @@
 package project
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"net"
 	"path/filepath"
 
@@ -32,7 +34,6 @@ func (c *Config) readPorts() error {
 	if err != nil {
 		return problem.New(problem.FileFailed, "cannot read %s", c.portsFile()).Because(err)
 	}
-	c.applyPorts()
 	return nil
 }
 
@@ -45,9 +46,7 @@ func (c *Config) applyPorts() {
 	}
 	use("postgres", &c.Ports.Postgres)
 	use("redis", &c.Ports.Redis)
-	if c.Stack != nil {
-		c.eachPort(use)
-	}
+	c.eachPort(use)
 }
 
 // eachPort visits the published ports of the routes and the apps, each with a name.
@@ -60,10 +59,7 @@ func (c *Config) eachPort(visit func(name string, port *int)) {
 		if app.HostPort != 0 {
 			visit("app "+app.Name, &app.HostPort)
 		}
-		if app.Container == nil {
-			continue
-		}
-		for j := range app.Container.Ports {
+		for j := range app.OtherPorts() {
 			p := &app.Container.Ports[j]
 			name := fmt.Sprintf("app %s %d", app.Name, p.Port)
 			for _, earlier := range app.Container.Ports[:j] {
@@ -108,16 +104,25 @@ func (c *Config) adoptPorts() {
 	}
 }
 
-// ChoosePorts sets the host ports that depend on the project's files. With ports: auto, it chooses a free port for
-// everything that has none yet. c.Stack must be set.
-func (c *Config) ChoosePorts() error {
+// With returns the configuration with what the project's files declare, and with the host ports that follow from them.
+func (c *Config) With(stack Stack, unread error) *Config {
+	whole := *c.WithoutStack()
+	whole.settings, whole.Stack, whole.chosen = c.WithoutStack(), stack, maps.Clone(whole.chosen)
+	whole.Unread = cmp.Or(unread, whole.choosePorts())
+	return &whole
+}
+
+// WithoutStack returns the configuration as it was before With.
+func (c *Config) WithoutStack() *Config { return cmp.Or(c.settings, c) }
+
+// choosePorts sets the host ports. With ports: auto, it chooses a free port for everything that has none yet.
+func (c *Config) choosePorts() error {
 	c.adoptPorts()
 	if !c.Auto {
 		return nil
 	}
 	names := []string{"postgres", "redis"}
 	c.eachPort(func(name string, _ *int) { names = append(names, name) })
-	changed := false
 	taken := c.chosenPorts()
 	for _, name := range names {
 		if c.chosen[name] != 0 {
@@ -127,10 +132,15 @@ func (c *Config) ChoosePorts() error {
 		if err != nil {
 			return problem.New(problem.PortInUse, "cannot find a free port").Because(err)
 		}
-		c.chosen[name], taken[port], changed = port, true, true
+		c.chosen[name], taken[port] = port, true
 	}
 	c.applyPorts()
-	if !changed || c.DryRun {
+	return nil
+}
+
+// KeepPorts makes later commands use the chosen ports.
+func (c *Config) KeepPorts() error {
+	if len(c.chosen) == 0 {
 		return nil
 	}
 	content, err := json.MarshalIndent(c.chosen, "", "  ")

@@ -1,14 +1,16 @@
 package project
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-func TestChoosePorts_KeepsThemForEachCluster(t *testing.T) {
+func TestWith_KeepsPortsForEachCluster(t *testing.T) {
 	root := t.TempDir()
 	require.NoError(
 		t,
@@ -17,28 +19,25 @@ func TestChoosePorts_KeepsThemForEachCluster(t *testing.T) {
 	load := func(name string) *Config {
 		c, err := Load(root, nil, map[string]string{"name": name})
 		require.NoError(t, err)
-		c.Stack = &Stack{Apps: c.Apps}
+		c = c.With(Stack{Apps: slices.Clone(c.Apps)}, nil)
+		require.NoError(t, errors.Join(c.Unread, c.KeepPorts()))
 		return c
 	}
 	first := load("main")
-	require.NoError(t, first.ChoosePorts())
 	require.NotEqual(t, 5432, first.Ports.Postgres)
 	require.NotEqual(t, 3000, first.HostPort("web"))
 	again := load("main")
 	require.Equal(t, first.Ports, again.Ports, "other commands find the databases")
-	require.NoError(t, again.ChoosePorts())
 	require.Equal(t, first.HostPort("web"), again.HostPort("web"))
 	other := load("feature")
 	require.True(t, other.chosenPorts()[first.Ports.Postgres], "the first cluster does not run, so its port is free")
-	require.NoError(t, other.ChoosePorts())
 	require.NotEqual(t, first.Ports.Postgres, other.Ports.Postgres)
 }
 
-func TestChoosePorts_MakesRoomForRoutes(t *testing.T) {
+func TestWith_MakesRoomForRoutes(t *testing.T) {
 	c, err := Load(t.TempDir(), nil, map[string]string{"ports.redis": "6380"})
 	require.NoError(t, err)
-	c.Stack = &Stack{Routes: []Route{{Ports: []RoutePort{{HostPort: 5432}, {HostPort: 6380}}}}}
-	require.NoError(t, c.ChoosePorts())
+	c = c.With(Stack{Routes: []Route{{Ports: []RoutePort{{HostPort: 5432}, {HostPort: 6380}}}}}, nil)
 	require.Equal(t, 15432, c.Ports.Postgres)
 	require.Equal(t, []RoutePort{{HostPort: 5432}, {}}, c.Stack.Routes[0].Ports, "the user's setting counts first")
 }

@@ -262,7 +262,7 @@ func TestReference_HasASchemaForEditors(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, validate(own))
 	require.NoError(t, validate([]byte("compose: [a.yaml, b.yaml]\nspec: {postgres: {parameters: {work_mem: 16MB}}}")))
-	for _, wrong := range []string{"nmae: a", "apps: {web: {prot: 1}}", "spec: {postgres: {replica: 1}}"} {
+	for _, wrong := range []string{"nome: a", "apps: {web: {prot: 1}}", "spec: {postgres: {replica: 1}}"} {
 		require.Error(t, validate([]byte(wrong)), wrong)
 	}
 }

@@ -36,39 +36,42 @@ func addStack(env *v1alpha1.PawsEnvironment, stack project.Stack, root string) {
 			}
 			continue
 		}
-		if a.Container != nil {
-			env.Spec.Apps = append(env.Spec.Apps, containerSpec(a, stack, root))
-			continue
-		}
-		env.Spec.Apps = append(env.Spec.Apps, appSpec(a, stack))
+		env.Spec.Apps = append(env.Spec.Apps, appSpec(a, stack, root))
 	}
 	addDatabases(env, stack)
 }
 
 // appSpec translates an app of the project. Its image is a placeholder until PutImages replaces it.
-func appSpec(a project.App, stack project.Stack) v1alpha1.AppSpec {
+func appSpec(a project.App, stack project.Stack, root string) v1alpha1.AppSpec {
+	spec := v1alpha1.AppSpec{
+		Name: a.Name, Aliases: a.Aliases, Image: images.Repository(a.Name) + ":" + LocalTag,
+		Command: a.Entrypoint, Args: a.Command, WorkingDir: a.WorkingDir, Files: appFiles(a), Once: a.Once,
+		Port: int32(a.Port), Replicas: new(int32(max(a.Replicas, 1))), SecretEnv: a.Secrets, DependsOn: a.DependsOn,
+		MetricsPath: a.Metrics, DrillPath: a.Drill,
+	}
+	if a.HostPort != 0 {
+		spec.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePort(a.HostPort)}
+	}
+	if a.Container != nil {
+		addContainer(&spec, a, stack, root)
+	} else {
+		addDefaults(&spec, a, stack)
+	}
+	return spec
+}
+
+// addDefaults gives an app with the strict preset the port, the probes, the variables and the limits of its kind.
+func addDefaults(spec *v1alpha1.AppSpec, a project.App, stack project.Stack) {
 	health, liveness := cmp.Or(a.Health, app.HealthTCP), cmp.Or(a.Liveness, app.HealthTCP)
 	if a.Once || a.Port == 0 && a.HostPort == 0 && a.Health == "" && a.Kind == project.KindDockerfile {
 		// A worker. If its image exposes a port after all, this is corrected once the image is there.
 		health, liveness = app.HealthProcess, app.HealthProcess
 	}
-	replicas := int32(max(a.Replicas, 1))
-	spec := v1alpha1.AppSpec{
-		Name: a.Name, Aliases: a.Aliases, Image: images.Repository(a.Name) + ":" + LocalTag,
-		Command: a.Entrypoint, Args: a.Command, WorkingDir: a.WorkingDir, Writable: a.Writable, Files: appFiles(a),
-		Once: a.Once,
-		Port: int32(cmp.Or(a.Port, usualPort(a.Kind))), Replicas: &replicas,
-		Env: appVariables(a, stack), SecretEnv: a.Secrets, DependsOn: a.DependsOn,
-		Health: v1alpha1.AppHealthSpec{
-			Path: health, ReadinessPath: cmp.Or(a.Readiness, health), StartupPath: a.Startup, LivenessPath: liveness,
-		},
-		MetricsPath: a.Metrics, DrillPath: a.Drill,
-		Resources: limits(cmp.Or(a.CPU, "1"), cmp.Or(a.Memory, "1Gi"), "256Mi"),
+	spec.Port, spec.Writable, spec.Env = int32(cmp.Or(a.Port, usualPort(a.Kind))), a.Writable, appVariables(a, stack)
+	spec.Health = v1alpha1.AppHealthSpec{
+		Path: health, ReadinessPath: cmp.Or(a.Readiness, health), StartupPath: a.Startup, LivenessPath: liveness,
 	}
-	if a.HostPort != 0 {
-		spec.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePort(a.HostPort)}
-	}
-	return spec
+	spec.Resources = limits(cmp.Or(a.CPU, "1"), cmp.Or(a.Memory, "1Gi"), "256Mi")
 }
 
 func usualPort(kind string) int {

@@ -33,8 +33,8 @@ func shop() project.Stack {
 func shopEnvironment(t *testing.T) *v1alpha1.PawsEnvironment {
 	t.Helper()
 	c, stack := configOf(project.ProfileFull), shop()
-	c.Stack = &stack
-	env, err := Environment(c)
+	c.Stack = stack
+	env, err := environmentOf(c)
 	require.NoError(t, err)
 	return env
 }
@@ -75,8 +75,8 @@ func TestEnvironment_HasPostgresVersionOfTheProject(t *testing.T) {
 	for asked, want := range map[string]string{"15": "15", "18": "18", "16": "17", "14": "15", "19": "18", "": ""} {
 		c, stack := configOf(project.ProfileFull), shop()
 		stack.Postgres.Version = asked
-		c.Stack = &stack
-		env, err := Environment(c)
+		c.Stack = stack
+		env, err := environmentOf(c)
 		require.NoError(t, err)
 		require.Equal(t, want, env.Spec.Postgres.Version, "the next newer one that there is")
 	}

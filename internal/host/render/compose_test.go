@@ -28,9 +28,9 @@ func fromCompose(t *testing.T, folder string, declared ...project.App) (*project
 	require.NoError(t, err)
 	stack = stack.Merge(declared)
 	config := &project.Config{
-		Namespace: "shop", Root: root, Compose: filepath.Join(root, "compose.yaml"), Stack: &stack,
+		Namespace: "shop", Root: root, Compose: filepath.Join(root, "compose.yaml"), Stack: stack,
 	}
-	env, err := Environment(config)
+	env, err := environmentOf(config)
 	require.NoError(t, err)
 	text, err := yaml.Marshal(env.Spec)
 	require.NoError(t, err)
@@ -98,7 +98,7 @@ func TestVariables_CanHaveNamesThatKeysOfASecretCannot(t *testing.T) {
 		Name: "basket", Container: &project.Container{},
 		Env: map[string]string{"Cache:Connection": "basketdb:6379", "PORT": "80"},
 	}
-	spec := containerSpec(a, project.Stack{}, "/")
+	spec := appSpec(a, project.Stack{}, "/")
 	require.Len(t, spec.Env, 1)
 	require.Equal(t, "Cache:Connection", spec.Env[0].Name)
 	list, err := variableSecrets("shop", project.Stack{Apps: []project.App{a}})

@@ -136,7 +136,7 @@ func PostgresVersion(wanted string) string {
 func UseDefaultPostgres(c *project.Config, env *v1alpha1.PawsEnvironment) bool {
 	const usual = "17"
 	own, _ := c.Spec["postgres"].(map[string]any)
-	if c.Stack == nil || c.Stack.Postgres == nil || env.Spec.Postgres.Version == usual || own["version"] != nil ||
+	if c.Stack.Postgres == nil || env.Spec.Postgres.Version == usual || own["version"] != nil ||
 		HasRun(c.ClusterData(), env.Namespace) {
 		return false
 	}

@@ -25,8 +25,8 @@ spec:
   apps:
     - {name: backend, image: "pawskind/backend:local", port: 8080}
 `), 0o600))
-	stack := &project.Stack{Apps: []project.App{{Name: "backend", HostPort: 8080}, {Name: "frontend", HostPort: 3000}}}
-	env, err := Environment(&project.Config{
+	stack := project.Stack{Apps: []project.App{{Name: "backend", HostPort: 8080}, {Name: "frontend", HostPort: 3000}}}
+	env, err := environmentOf(&project.Config{
 		Name: "a", DataDir: t.TempDir(), Root: t.TempDir(), Environment: file, Stack: stack, Undeclared: true,
 	})
 	require.NoError(t, err)

@@ -3,7 +3,6 @@
 package render
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"regexp"
@@ -22,6 +21,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/app"
 )
 
 // SecretName is the default name of the Secret with the environment's secrets.
@@ -31,10 +31,9 @@ const SecretName = "paws360-secrets"
 // pawskind.invalid/backend:local.
 const LocalTag = "local"
 
-// Environment returns the PawsEnvironment of the project: the one from its file, or the default
-// one, with the apps of c.Stack. It sets the namespace and node ports, and single members in profile
-// fast. The images of the project's apps are placeholders.
-func Environment(c *project.Config) (*v1alpha1.PawsEnvironment, error) {
+// Environment returns the PawsEnvironment of the project: the one from its file, or the default one, with the project's
+// apps, whose images are placeholders. It fits the data in the folder.
+func Environment(c *project.Config, data string) (*v1alpha1.PawsEnvironment, error) {
 	env := Default()
 	if c.Environment != "" {
 		var err error
@@ -43,25 +42,23 @@ func Environment(c *project.Config) (*v1alpha1.PawsEnvironment, error) {
 		}
 	}
 	env.Namespace = c.Namespace
-	if c.Stack != nil {
-		asked := env.Spec.Postgres.Version
-		stack := *c.Stack
-		if c.Environment != "" && c.Undeclared { // the file decides which apps run
-			stack.Apps = slices.DeleteFunc(slices.Clone(stack.Apps), func(a project.App) bool {
-				return !slices.ContainsFunc(env.Spec.Apps, func(b v1alpha1.AppSpec) bool { return a.Name == b.Name })
-			})
-		}
-		addStack(env, stack, RealRoot(c))
-		saved := savedShape(cmp.Or(c.ShapeOf, c.ClusterData()), env.Namespace)
-		if asked == "" && saved.Postgres != "" {
-			env.Spec.Postgres.Version = saved.Postgres // the Compose file can have another one by now
-		}
-		if saved.Postgres != "" {
-			env.Spec.Postgres.Locale = saved.Locale // that of new data only
-		}
-		if c.Compose != "" && c.Environment == "" {
-			shrinkUnused(env, *c.Stack, saved)
-		}
+	asked := env.Spec.Postgres.Version
+	stack := c.Stack
+	if c.Environment != "" && c.Undeclared { // the file decides which apps run
+		stack.Apps = slices.DeleteFunc(slices.Clone(stack.Apps), func(a project.App) bool {
+			return !slices.ContainsFunc(env.Spec.Apps, func(b v1alpha1.AppSpec) bool { return a.Name == b.Name })
+		})
+	}
+	addStack(env, stack, RealRoot(c))
+	saved := savedShape(data, env.Namespace)
+	if asked == "" && saved.Postgres != "" {
+		env.Spec.Postgres.Version = saved.Postgres // the Compose file can have another one by now
+	}
+	if saved.Postgres != "" {
+		env.Spec.Postgres.Locale = saved.Locale // that of new data only
+	}
+	if c.Compose != "" && c.Environment == "" {
+		shrinkUnused(env, c.Stack, saved)
 	}
 	publish(env)
 	if c.Profile == project.ProfileFast {
@@ -163,15 +160,12 @@ func UseNodePorts(env *v1alpha1.PawsEnvironment, record cluster.Record) {
 		}
 	}
 	for i := range env.Spec.Apps {
-		app := &env.Spec.Apps[i]
-		if app.Expose != nil {
-			app.Expose.NodePort = record.NodePort(app.Expose.NodePort)
+		a := &env.Spec.Apps[i]
+		if a.Expose != nil {
+			a.Expose.NodePort = record.NodePort(a.Expose.NodePort)
 		}
-		if app.Container == nil {
-			continue
-		}
-		for j := range app.Container.Ports {
-			if p := &app.Container.Ports[j]; p.NodePort != 0 {
+		for j := range app.Container(*a).Ports {
+			if p := &a.Container.Ports[j]; p.NodePort != 0 {
 				p.NodePort = record.NodePort(p.NodePort)
 			}
 		}

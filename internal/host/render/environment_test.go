@@ -15,7 +15,7 @@ import (
 
 func configOf(profile string) *project.Config {
 	stack := project.Stack{Apps: []project.App{{Name: "backend", HostPort: 8080}, {Name: "frontend", HostPort: 3000}}}
-	return &project.Config{Namespace: "paws360", Profile: profile, Stack: &stack}
+	return &project.Config{Namespace: "paws360", Profile: profile, Stack: stack}
 }
 
 func TestImageNames_FollowPostgresVersion(t *testing.T) {
@@ -34,7 +34,7 @@ func TestImageNames_FollowPostgresVersion(t *testing.T) {
 }
 
 func TestEnvironment_FastHasSingleMembers(t *testing.T) {
-	env, err := Environment(configOf(project.ProfileFast))
+	env, err := environmentOf(configOf(project.ProfileFast))
 	require.NoError(t, err)
 	require.Len(t, Claims(env), 4)
 	require.Equal(t, v1alpha1.SynchronousOff, env.Spec.Postgres.SynchronousMode)
@@ -66,7 +66,7 @@ func TestEnvironmentFile(t *testing.T) {
 			0o644,
 		),
 	)
-	env, err := Environment(c)
+	env, err := environmentOf(c)
 	require.NoError(t, err)
 	require.Equal(t, "mine", env.Name)
 	require.Equal(t, "paws360", env.Namespace)
@@ -77,13 +77,13 @@ func TestEnvironmentFile(t *testing.T) {
 		t,
 		os.WriteFile(file, []byte("apiVersion: paws360.io/v1alpha1\nkind: PawsEnvironment\nspec: {etcdd: {}}\n"), 0o644),
 	)
-	_, err = Environment(c)
+	_, err = environmentOf(c)
 	require.ErrorContains(t, err, "ERR_CONFIG_002")
 	require.ErrorContains(t, err, "etcdd")
 }
 
 func TestObjects_ContainOnlyRequiredSecrets(t *testing.T) {
-	env, err := Environment(configOf(project.ProfileFull))
+	env, err := environmentOf(configOf(project.ProfileFull))
 	require.NoError(t, err)
 	secrets := map[string]string{naming.KeyRedisPassword: "p", "GITHUB_TOKEN": "mine"}
 	objects, err := Objects(env, project.Stack{}, secrets, nil)
@@ -94,4 +94,8 @@ func TestObjects_ContainOnlyRequiredSecrets(t *testing.T) {
 	require.NotContains(t, data, "GITHUB_TOKEN")
 	_, found := objects[3].Object["status"]
 	require.False(t, found)
+}
+
+func environmentOf(c *project.Config) (*v1alpha1.PawsEnvironment, error) {
+	return Environment(c, c.ClusterData())
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/volumes"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/stack/app"
 )
 
 // Volumes of apps are folders of one claim, in the project's data folder. Folders of this machine are mounted into the
@@ -51,16 +52,13 @@ func RealRoot(c *project.Config) string {
 
 // HostFolders returns the folders of this machine that the nodes mount for the project's apps.
 func HostFolders(c *project.Config) []cluster.Mount {
-	if c.Compose == "" || c.Stack == nil {
+	if c.Compose == "" {
 		return nil
 	}
 	root := RealRoot(c)
 	mounts := []cluster.Mount{hostMount(root)}
 	for _, a := range c.Stack.Apps {
-		if a.Container == nil {
-			continue
-		}
-		for _, v := range a.Container.Volumes {
+		for _, v := range a.Volumes() {
 			if v.Source != "" && !project.Within(root, v.Source) && !slices.Contains(mounts, hostMount(v.Source)) {
 				mounts = append(mounts, hostMount(v.Source))
 			}
@@ -83,7 +81,7 @@ func hostMount(folder string) cluster.Mount {
 // appMounts returns the mounts of a service.
 func appMounts(a project.App, root string) []v1alpha1.AppMountSpec {
 	var list []v1alpha1.AppMountSpec
-	for _, v := range a.Container.Volumes {
+	for _, v := range a.Volumes() {
 		list = append(list, appMount(a.Name, v, root))
 	}
 	return list
@@ -139,10 +137,7 @@ func covers(volumes []project.Volume, root string, private []string) []v1alpha1.
 func appClaims(env *v1alpha1.PawsEnvironment) []Claim {
 	var claims []Claim
 	for _, a := range env.Spec.Apps {
-		if a.Container == nil {
-			continue
-		}
-		for _, m := range a.Container.Mounts {
+		for _, m := range app.Container(a).Mounts {
 			known := func(c Claim) bool { return c.Name == m.Claim }
 			if m.Claim == "" || slices.ContainsFunc(claims, known) {
 				continue
@@ -193,10 +188,7 @@ var volumeName = regexp.MustCompile(`^[@\w.-]*[@\w-][@\w.-]*$`)
 func NewVolumes(env *v1alpha1.PawsEnvironment) []volumes.Volume {
 	var list []volumes.Volume
 	for _, a := range env.Spec.Apps {
-		if a.Container == nil {
-			continue
-		}
-		for _, m := range a.Container.Mounts {
+		for _, m := range app.Container(a).Mounts {
 			// The node fills a volume as root. A folder inside one is not filled, because the way to it can have links.
 			if m.Claim != volumesClaim || !volumeName.MatchString(m.SubPath) {
 				continue
@@ -219,10 +211,7 @@ func NewVolumes(env *v1alpha1.PawsEnvironment) []volumes.Volume {
 // CreateSources creates the folders of this machine that services mount and that do not exist, as Docker does.
 func CreateSources(stack project.Stack) error {
 	for _, a := range stack.Apps {
-		if a.Container == nil {
-			continue
-		}
-		for _, v := range a.Container.Volumes {
+		for _, v := range a.Volumes() {
 			if v.Source == "" {
 				continue
 			}

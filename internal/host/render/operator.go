@@ -30,7 +30,7 @@ var relatedImages = map[string][]string{
 	"RELATED_IMAGE_KEEPER":      {images.Manager},
 }
 
-// collectLogs is the agents' argument for the address of the log search.
+// collectLogs is the agents' argument for the address of VictoriaLogs.
 var collectLogs = regexp.MustCompile(`--log-search=\S+`)
 
 // localFlag is the line with the operator's last argument.

@@ -14,9 +14,9 @@ import (
 
 func TestCheckShape_RefusesOtherShape(t *testing.T) {
 	root := t.TempDir()
-	full, err := Environment(configOf(project.ProfileFull))
+	full, err := environmentOf(configOf(project.ProfileFull))
 	require.NoError(t, err)
-	fast, err := Environment(configOf(project.ProfileFast))
+	fast, err := environmentOf(configOf(project.ProfileFast))
 	require.NoError(t, err)
 	require.NoError(t, CheckShape(root, full), "no data yet")
 	require.NoError(t, Folders(root, Claims(full)))
@@ -33,7 +33,7 @@ func TestCheckShape_RefusesOtherShape(t *testing.T) {
 
 func TestStoredDatabases_KeepsDataWhereItIs(t *testing.T) {
 	root := t.TempDir()
-	env, err := Environment(configOf(project.ProfileFull))
+	env, err := environmentOf(configOf(project.ProfileFull))
 	require.NoError(t, err)
 	require.Nil(t, StoredDatabases(root, env.Namespace), "no data yet")
 	require.NoError(t, Folders(root, Claims(env)))

@@ -12,7 +12,7 @@ import (
 )
 
 func TestClaims_UseFoldersOfProvisioner(t *testing.T) {
-	env, err := Environment(configOf(project.ProfileFull))
+	env, err := environmentOf(configOf(project.ProfileFull))
 	require.NoError(t, err)
 	claims := Claims(env)
 	require.Len(t, claims, 12)

@@ -27,14 +27,12 @@ func (w *Workspace) Addresses(env *v1alpha1.PawsEnvironment) []Address {
 		}
 		list = append(list, w.furtherAddresses(app.Name, at)...)
 	}
-	if w.Config.Stack != nil {
-		for _, p := range w.Config.Stack.PublishedRoutes() {
-			list = append(list, Address{p.Service, at(p.HostPort)})
-		}
+	for _, p := range w.Config.Stack.PublishedRoutes() {
+		list = append(list, Address{p.Service, at(p.HostPort)})
 	}
 	user, name := w.DatabaseLogin()
 	login := "paws360@"
-	if stack := w.Config.Stack; stack != nil && stack.Redis != nil { // the login of the Compose file
+	if stack := w.Config.Stack; stack.Redis != nil { // the login of the Compose file
 		if login = ""; stack.Redis.Password != "" {
 			login = "default@"
 		}
@@ -46,15 +44,12 @@ func (w *Workspace) Addresses(env *v1alpha1.PawsEnvironment) []Address {
 
 // furtherAddresses returns the addresses of the ports that an app publishes besides its main one.
 func (w *Workspace) furtherAddresses(name string, at func(port int) string) []Address {
-	if w.Config.Stack == nil {
-		return nil
-	}
 	var list []Address
 	for _, app := range w.Config.Stack.Apps {
-		if app.Name != name || app.Container == nil {
+		if app.Name != name {
 			continue
 		}
-		for _, p := range app.Container.Ports {
+		for _, p := range app.OtherPorts() {
 			switch {
 			case p.HostPort == 0:
 			case p.UDP:

@@ -16,7 +16,7 @@ import (
 
 // AskConsent asks once for all that the project wants beyond its own folder. existing is its cluster, or nil.
 func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, existing *consent.Cluster) error {
-	env, err := w.Desired(ctx)
+	env, err := w.Desired()
 	if err != nil {
 		return err
 	}

@@ -17,16 +17,16 @@ func (w *Workspace) Credentials(ctx context.Context) (map[string]string, error) 
 	if err != nil {
 		return nil, err
 	}
-	if _, err := w.Desired(ctx); err != nil {
+	if err := w.Config.Unread; err != nil {
 		return nil, err
 	}
-	maps.Copy(values, render.ComposePasswords(*w.Config.Stack))
+	maps.Copy(values, render.ComposePasswords(w.Config.Stack))
 	return values, nil
 }
 
 // DatabaseLogin returns the user and the name of the project's database: those of its Compose file, or else pawskind's.
 func (w *Workspace) DatabaseLogin() (user, name string) {
-	if stack := w.Config.Stack; stack != nil && stack.Postgres != nil && stack.Postgres.User != "" {
+	if stack := w.Config.Stack; stack.Postgres != nil && stack.Postgres.User != "" {
 		return stack.Postgres.User, cmp.Or(stack.Postgres.Name, stack.Postgres.User)
 	}
 	return naming.DatabaseUser, naming.Database

@@ -12,7 +12,7 @@ import (
 // CheckDatabasePorts returns an error if the cluster does not publish the databases on the configured ports, because
 // they were changed since. Another program could listen there and get their passwords.
 func (w *Workspace) CheckDatabasePorts(ctx context.Context, client *kube.Client) error {
-	if _, err := w.Desired(ctx); err != nil { // it takes over the ports of a Compose file
+	if err := w.Config.Unread; err != nil {
 		return err
 	}
 	record, err := cluster.ReadRecord(ctx, client.Kube)

@@ -15,27 +15,38 @@ import (
 	"github.com/paws360/pawskind/internal/problem"
 )
 
-// Desired returns the project's PawsEnvironment. It reads the Compose file once for each command.
-func (w *Workspace) Desired(ctx context.Context) (*v1alpha1.PawsEnvironment, error) {
-	if w.Config.Stack == nil {
-		stack, err := ReadStack(ctx, w.Config)
-		if err != nil {
-			return nil, err
-		}
-		w.Config.Stack = &stack
-		if joined, _ := w.Config.Joined(); joined == nil && w.Config.File == "" && compose.Exists(w.Config.Root) {
-			w.Notify("This folder has a Compose file, but no %s: only databases run. To run its services: pawskind init",
-				project.File)
-		}
-		if err := w.Config.ChoosePorts(); err != nil {
-			return nil, err
-		}
-	}
-	return render.Environment(w.Config)
+// Load makes a project the workspace's: its settings, with what its files declare.
+func (w *Workspace) Load(ctx context.Context, settings *project.Config) {
+	w.Config = Read(ctx, settings, settings.ClusterData())
 }
 
-// ReadStack reads what the project's files declare.
-func ReadStack(ctx context.Context, config *project.Config) (project.Stack, error) {
+// Rewrite replaces pawskind.yaml, and loads the project again.
+func (w *Workspace) Rewrite(ctx context.Context, content []byte) error {
+	settings, err := w.Config.Rewrite(content)
+	if err == nil {
+		w.Load(ctx, settings)
+	}
+	return err
+}
+
+// Desired returns the project's PawsEnvironment.
+func (w *Workspace) Desired() (*v1alpha1.PawsEnvironment, error) {
+	if w.Config.Unread != nil {
+		return nil, w.Config.Unread
+	}
+	return render.Environment(w.Config, w.Config.ClusterData())
+}
+
+// Read returns the settings with what the project's files declare. It has to fit the data in the folder.
+func Read(ctx context.Context, settings *project.Config, data string) *project.Config {
+	stack, err := readStack(ctx, settings.WithoutStack(), data)
+	if err != nil {
+		stack = project.Stack{}
+	}
+	return settings.With(stack, err)
+}
+
+func readStack(ctx context.Context, config *project.Config, data string) (project.Stack, error) {
 	var stack project.Stack
 	joined, err := config.Joined()
 	if err != nil {
@@ -64,7 +75,7 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 		}
 		if stack, err = compose.ReadWith(ctx, config.Root, file, config.ComposeOptions, compose.Databases{
 			Choices: config.Databases,
-			Stored:  render.StoredDatabases(cmp.Or(config.ShapeOf, config.ClusterData()), config.Namespace),
+			Stored:  render.StoredDatabases(data, config.Namespace),
 		}); err != nil {
 			return stack, err
 		}
@@ -74,11 +85,13 @@ func ReadStack(ctx context.Context, config *project.Config) (project.Stack, erro
 			stack.Apps[i].Drill, stack.Apps[i].Health = stack.Apps[i].Health, ""
 		}
 	}
-	onlyDatabases := config.File != "" && config.Compose == "" && len(config.Apps) == 0
+	onlyDatabases := config.Compose == "" && len(config.Apps) == 0
 	if file := compose.Find(config.Root); file != "" && onlyDatabases {
-		stack.Notes = append(stack.Notes, project.Note{
-			File: file, Text: "It is not used, so only databases run. Add to " + project.File + ": compose: " + file,
-		})
+		next := "Add to " + project.File + ": compose: " + file
+		if config.File == "" {
+			next = "To run its services: pawskind init"
+		}
+		stack.Notes = append(stack.Notes, project.Note{File: file, Text: "It is not used, so only databases run. " + next})
 	}
 	stack = config.Hide(stack.Merge(config.Apps))
 	stack.Notes = append(stack.Notes, render.Notes(stack)...)

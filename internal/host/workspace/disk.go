@@ -7,14 +7,14 @@ import (
 	"github.com/paws360/pawskind/internal/host/preflight"
 )
 
-// CheckRoom returns an error if a command that fills the disk would take the room that the databases need. Before that,
-// it warns.
-func (w *Workspace) CheckRoom(ctx context.Context) error {
+// CheckDiskSpace returns an error if a command that fills the disk would take the disk space that the databases need.
+// Before that, it warns.
+func (w *Workspace) CheckDiskSpace(ctx context.Context) error {
 	e, err := w.Engine(ctx)
 	if err != nil {
 		return err
 	}
-	findings := preflight.JudgeRoom(preflight.Disks(ctx, w.Config, e))
+	findings := preflight.JudgeDiskSpace(preflight.Disks(ctx, w.Config, e))
 	for _, warning := range preflight.Warnings(findings) {
 		w.Notify("WARNING: %s", warning)
 	}
@@ -24,13 +24,18 @@ func (w *Workspace) CheckRoom(ctx context.Context) error {
 	return nil
 }
 
-// CheckRoomFor returns an error if this many bytes would take the room that the databases need.
-func (w *Workspace) CheckRoomFor(ctx context.Context, bytes int64) error {
+// CheckDiskSpaceFor returns an error if this many bytes would take the disk space that the databases need.
+func (w *Workspace) CheckDiskSpaceFor(ctx context.Context, bytes int64) error {
 	e, err := w.Engine(ctx)
 	if err != nil {
 		return err
 	}
-	if problems := preflight.JudgeRoomFor(preflight.Disks(ctx, w.Config, e), uint64(max(0, bytes))); len(problems) > 0 {
+	if problems := preflight.JudgeDiskSpaceFor(
+		preflight.Disks(ctx, w.Config, e),
+		uint64(max(0, bytes)),
+	); len(
+		problems,
+	) > 0 {
 		return problems
 	}
 	return nil

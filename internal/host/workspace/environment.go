@@ -46,7 +46,7 @@ func (w *Workspace) environmentAt(ctx context.Context, client *kube.Client) (*v1
 
 // EnvironmentName returns the name of the project's environment.
 func (w *Workspace) EnvironmentName() (string, error) {
-	env, err := render.Environment(w.Config)
+	env, err := render.Environment(w.Config, w.Config.ClusterData())
 	if err != nil {
 		return "", err
 	}

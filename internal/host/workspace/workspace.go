@@ -105,7 +105,7 @@ func (w *Workspace) FollowName(ctx context.Context) error {
 	}
 	config, err := project.Load(root, nil, map[string]string{"name": w.Config.Name, "provider": w.Config.Provider})
 	if err == nil {
-		*w.Config = *config
+		w.Load(ctx, config)
 	}
 	return err
 }

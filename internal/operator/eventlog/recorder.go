@@ -1,4 +1,4 @@
-// Package eventlog writes the operator's events to its log, where the log search finds them among the other messages.
+// Package eventlog writes the operator's events to its log, where VictoriaLogs finds them among the other messages.
 package eventlog
 
 import (

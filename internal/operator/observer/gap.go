@@ -10,6 +10,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/health"
 )
 
@@ -45,10 +46,8 @@ func findGap(passed, clock time.Duration) *health.Gap {
 func (o *Observer) watchClock(ctx context.Context, env func() *v1alpha1.PawsEnvironment) {
 	previous := time.Now()
 	for {
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, tick) != nil {
 			return
-		case <-time.After(tick):
 		}
 		now := time.Now()
 		// Sub uses the monotonic clock, unless Round has removed its reading.

@@ -84,7 +84,7 @@ func Diagnose(app v1alpha1.AppSpec, s Symptoms) []Finding {
 	}
 	if !s.Ready {
 		found = append(found, diagnosePort(app, s)...)
-		if app.Container != nil && app.Container.HealthCheck != nil && s.Check != "" {
+		if Container(app).HealthCheck != nil && s.Check != "" {
 			found = append(found, Finding{
 				App: app.Name, Cause: logs.Plain(s.Check),
 				Remedy: "correct healthcheck in the Compose file, or install what it calls",

@@ -61,7 +61,7 @@ func judge(app v1alpha1.AppSpec, f PodFacts) health.Member {
 		m.Health, m.Message = v1alpha1.Degraded, strings.Join(down, ", ")
 	case f.Duration >= SlowAnswer:
 		m.Health, m.Message = v1alpha1.Degraded, fmt.Sprintf("answers in %.1fs", f.Duration.Seconds())
-	case !f.Ready && app.Container != nil && app.Container.HealthCheck != nil:
+	case !f.Ready && Container(app).HealthCheck != nil:
 		m.Health, m.Message = v1alpha1.Unhealthy, "its health check does not succeed"
 	case !f.Ready:
 		m.Health, m.Message = v1alpha1.Degraded, "is not ready"

@@ -26,7 +26,7 @@ func environment(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec) []*coreac.
 		set(coreac.EnvVar().WithName("PORT").WithValue(strconv.Itoa(int(app.Port))))
 	}
 	for _, dependency := range app.DependsOn {
-		if app.Container != nil && !app.Container.Connect {
+		if !Container(app).Connect {
 			break
 		}
 		for _, v := range connection(env, app, dependency) {

@@ -21,20 +21,6 @@ import (
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
-// Network returns the app's Service. It is created before any app starts: a connection to the address of a Service that
-// a node does not know yet can reach an unrelated server, and stay there. If elsewhere is set, a process on a
-// developer's machine takes the app's place, and the Service leads to the relay that passes connections to it.
-func Network(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, elsewhere bool) runtime.ApplyConfiguration {
-	service := pods.Service(env, app.Name, app.Name, app.Port, app.Expose)
-	if app.Container != nil {
-		service = containerService(env, app)
-	}
-	if elsewhere {
-		service.Spec.WithSelector(map[string]string{naming.LabelRelay: "true"})
-	}
-	return service
-}
-
 // Objects returns an app's Deployment and, if it has more than one replica, its disruption budget.
 func Objects(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, start StartConfig) []runtime.ApplyConfiguration {
 	objects := []runtime.ApplyConfiguration{Deployment(env, app, start)}
@@ -124,46 +110,6 @@ func Deployment(
 				WithSpec(spec)))
 }
 
-func podSpec(
-	env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, start StartConfig,
-) *coreac.PodSpecApplyConfiguration {
-	if app.Container != nil {
-		return containerPod(env, app, start, app.Once)
-	}
-	trust, trustMount := pods.Trust()
-	volumes, mounts := writableFolders(app)
-	for i, f := range app.Files {
-		volume, mount := files(fmt.Sprintf("files-%d", i), f)
-		volumes, mounts = append(volumes, volume), append(mounts, mount)
-	}
-	spec := coreac.PodSpec()
-	for _, h := range start.Hosts {
-		spec.WithHostAliases(coreac.HostAlias().WithIP(h.IP).WithHostnames(h.Names...))
-	}
-	container := coreac.Container()
-	addProbes(container, app)
-	if app.WorkingDir != "" {
-		container.WithWorkingDir(app.WorkingDir)
-	}
-	return spec.
-		WithSecurityContext(securityContext(app)).
-		WithAffinity(pods.SpreadOverNodes(env, app.Name)).
-		WithAutomountServiceAccountToken(false).
-		WithEnableServiceLinks(false).
-		WithTerminationGracePeriodSeconds(20).
-		WithVolumes(append(volumes, trust)...).
-		WithContainers(container.
-			WithName("app").
-			WithImage(app.Image).
-			WithCommand(app.Command...).
-			WithArgs(app.Args...).
-			WithEnv(environment(env, app)...).
-			WithPorts(coreac.ContainerPort().WithName("http").WithContainerPort(app.Port)).
-			WithSecurityContext(pods.ContainerSecurityContext()).
-			WithResources(pods.Resources(app.Resources, "500m", "512Mi", "256Mi")).
-			WithVolumeMounts(append(mounts, trustMount)...))
-}
-
 // addProbes gives a container those of its probes that ask for more than a running process.
 func addProbes(container *coreac.ContainerApplyConfiguration, app v1alpha1.AppSpec) {
 	h := app.Health
@@ -177,34 +123,6 @@ func addProbes(container *coreac.ContainerApplyConfiguration, app v1alpha1.AppSp
 	// A failover takes less than three periods. So the app stays in its Service, and does not return later than the
 	// database.
 	container.WithReadinessProbe(cmp.Or(probe(app, h.ReadinessPath, 3, 3), container.ReadinessProbe))
-}
-
-// securityContext runs the app as the user of its image.
-func securityContext(app v1alpha1.AppSpec) *coreac.PodSecurityContextApplyConfiguration {
-	context := pods.SecurityContext()
-	if app.User != 0 {
-		context.WithRunAsUser(app.User).WithRunAsGroup(app.User).WithFSGroup(app.User)
-	}
-	return context
-}
-
-// writableFolders returns an empty volume for /tmp and for each writable folder.
-func writableFolders(
-	app v1alpha1.AppSpec,
-) ([]*coreac.VolumeApplyConfiguration, []*coreac.VolumeMountApplyConfiguration) {
-	var volumes []*coreac.VolumeApplyConfiguration
-	var mounts []*coreac.VolumeMountApplyConfiguration
-	add := func(name, folder string) {
-		volumes = append(volumes, coreac.Volume().WithName(name).WithEmptyDir(coreac.EmptyDirVolumeSource()))
-		mounts = append(mounts, coreac.VolumeMount().WithName(name).WithMountPath(folder))
-	}
-	add("tmp", "/tmp")
-	for i, folder := range app.Writable {
-		if folder != "/tmp" {
-			add(fmt.Sprintf("writable-%d", i), folder)
-		}
-	}
-	return volumes, mounts
 }
 
 // files returns the volume and the mount of files from a Secret.
@@ -256,4 +174,10 @@ func annotations(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, start Star
 		list["prometheus.io/port"] = strconv.Itoa(int(app.Port))
 	}
 	return list
+}
+
+// recreate replaces the pods of an app like Docker Compose: the old one ends before the new one starts, because both
+// can use the same files.
+func recreate() *appsac.DeploymentStrategyApplyConfiguration {
+	return appsac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
 }

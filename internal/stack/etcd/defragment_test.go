@@ -15,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/need"
 )
 
 func TestFragmented_OneMemberAtATimeTheLeaderLast(t *testing.T) {
@@ -54,7 +55,7 @@ func smallEtcd(t *testing.T) *clientv3.Client {
 	t.Helper()
 	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil {
-		t.Skip("there is no container engine")
+		need.Missing(t, "there is no container engine")
 	}
 	image := datadir.NewestImage(t.Context(), e, images.Etcd)
 	if image == "" {

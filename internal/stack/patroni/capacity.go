@@ -25,6 +25,8 @@ type Capacity struct {
 	Slot      string
 	SlotBytes int64
 	DiskFull  bool `db:"-"`
+	// DiskError is why a write to the disk has failed although it is not full.
+	DiskError string `db:"-"`
 }
 
 const capacityQuery = `WITH clients AS (SELECT * FROM pg_stat_activity WHERE backend_type = 'client backend'),
@@ -53,7 +55,9 @@ func fetchCapacity(ctx context.Context, conn *pgx.Conn) (Capacity, error) {
 	}
 	var refused *pgconn.PgError
 	if _, err = conn.Exec(ctx, diskQuery); errors.As(err, &refused) {
-		c.DiskFull, err = refused.Code == "53100", nil
+		if c.DiskFull, err = refused.Code == "53100", nil; !c.DiskFull {
+			c.DiskError = refused.Message
+		}
 	}
 	return c, err
 }
@@ -80,6 +84,8 @@ func judgeCapacity(spec v1alpha1.PostgresSpec, c Capacity) (reason, text string)
 			" RESET default_transaction_read_only"
 	case c.FullRole != "":
 		return v1alpha1.ReasonRefusesClients, "refuses connections of " + c.FullRole + ": its CONNECTION LIMIT is reached"
+	case c.DiskError != "":
+		return v1alpha1.ReasonDiskPressure, "a test write to the leader's disk has failed: " + c.DiskError
 	case c.SlotBytes > maxSlotBytes:
 		return v1alpha1.ReasonDiskPressure, fmt.Sprintf("the replication slot %s holds %d MiB of WAL. "+
 			"Start its client, drop it, or set max_slot_wal_keep_size", c.Slot, c.SlotBytes>>20)

@@ -13,6 +13,7 @@ func TestVerdict_IsNotHealthyIfTheLeaderRefusesApps(t *testing.T) {
 	for want, capacity := range map[string]patroni.Capacity{
 		"":                           {Connections: 96, MaxConnections: 97, ReadOnly: []string{"archive"}},
 		"disk is full":               {DiskFull: true},
+		"Read-only file system":      {DiskError: "Read-only file system"},
 		"90 of the user shop":        {Connections: 97, MaxConnections: 97, Busiest: "90 of the user shop"},
 		"ALTER DATABASE paws360":     {ReadOnly: []string{"archive", "paws360"}},
 		"CONNECTION LIMIT":           {FullRole: "shop"},

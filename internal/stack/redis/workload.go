@@ -304,7 +304,7 @@ func probe(period, timeout, failures int32) *coreac.ProbeApplyConfiguration {
 }
 
 // tcp returns a probe that checks only whether the port is open. The operator's own probes judge the server. An exec
-// probe would need more processor time than the server itself.
+// probe would need more CPU time than the server itself.
 func tcp(port, period, failures int32) *coreac.ProbeApplyConfiguration {
 	return probe(period, 3, failures).WithTCPSocket(coreac.TCPSocketAction().WithPort(intstr.FromInt32(port)))
 }

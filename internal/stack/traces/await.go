@@ -6,11 +6,12 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 const (
-	// arrival is how long spans and log messages can take until the log search has them.
+	// arrival is how long spans and log messages can take until VictoriaLogs has them.
 	arrival = 10 * time.Second
 	// quiet is after how long an app without a message about the request counts as one that writes none.
 	quiet = 5 * time.Second
@@ -46,16 +47,14 @@ func (r Reader) Await(ctx context.Context, id string) ([]Trace, error) {
 			return nil, problem.New(problem.TraceMissing, "no recorded request has the identifier %s", id)
 		}
 		before = size
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, poll) != nil {
 			return nil, ctx.Err()
-		case <-time.After(poll):
 		}
 	}
 }
 
 func unreachable(err error) error {
-	return problem.New(problem.SearchFailed, "the log search does not answer").Because(err)
+	return problem.New(problem.SearchFailed, "VictoriaLogs does not answer").Because(err)
 }
 
 // hasMessages reports whether there are log messages of all apps that have answered.

@@ -1,5 +1,5 @@
 // Package traces follows requests through the apps and databases of an environment. The agents receive the spans of the
-// apps (traces/receive) and store them in the log search, in streams of their own.
+// apps (traces/receive) and store them in VictoriaLogs, in streams of their own.
 package traces
 
 import (
@@ -52,7 +52,7 @@ const RowQuery = "_time_field=_time&_msg_field=_msg&_stream_fields=" + namespace
 // namespaceField is the field with the namespace of a span.
 const namespaceField = "spans"
 
-// Row returns a span as a JSON line for the log search.
+// Row returns a span as a JSON line for VictoriaLogs.
 func (s Span) Row(namespace string) ([]byte, error) {
 	row := map[string]string{}
 	maps.Copy(row, s.Attributes)
@@ -70,7 +70,7 @@ func (s Span) Row(namespace string) ([]byte, error) {
 	return append(line, '\n'), err
 }
 
-// readRow returns the span in a row of the log search.
+// readRow returns the span in a row of VictoriaLogs.
 func readRow(row []byte) (Span, error) {
 	var fields map[string]string
 	if err := json.Unmarshal(row, &fields); err != nil {

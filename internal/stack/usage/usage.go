@@ -129,7 +129,7 @@ const (
 	nearInotify = 90
 )
 
-// LowDisk is the free room on a disk, in bytes, below which a cleanup is recommended (addendum §7).
+// LowDisk is the free space on a disk, in bytes, below which a cleanup is recommended (addendum §7).
 const LowDisk = 5_000_000_000
 
 // Warning is a use near its limit.
@@ -149,7 +149,7 @@ func (w Warning) String() string {
 	return fmt.Sprintf("%s uses %d %% of its %s (%s)", w.Object, w.Use.Percent(), w.Resource, Bytes(w.Use.Limit))
 }
 
-// Warnings returns the uses near their limits. High use of the processor is none: it makes things slow, but nothing
+// Warnings returns the uses near their limits. High use of the CPU is none: it makes things slow, but nothing
 // fails.
 func (n Node) Warnings() []Warning {
 	var list []Warning

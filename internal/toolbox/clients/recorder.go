@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/drill"
 )
 
@@ -200,10 +201,7 @@ func refused(err error) bool {
 }
 
 func pause(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
-	}
+	_ = sleep.For(ctx, d)
 }
 
 // short returns the beginning of an error, to limit the size of histories.

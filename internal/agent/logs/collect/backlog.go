@@ -10,7 +10,7 @@ import (
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
-// maxBacklog limits the bytes of deleted logs that wait for the log search. The oldest are dropped first.
+// maxBacklog limits the bytes of deleted logs that wait for VictoriaLogs. The oldest are dropped first.
 const maxBacklog = 512 << 20
 
 // offset returns up to where a file was read, including the batch that is not sent yet.
@@ -58,7 +58,7 @@ func (c *Collector) limit(files []logFile) ([]logFile, error) {
 		waiting -= missing
 		c.notes = append(c.notes, note{file.container, logs.Record{
 			Time: file.changed, Level: logs.Warn, Event: "LinesDropped",
-			Message: fmt.Sprintf("%d MB of this log were dropped, because the log search did not take them", missing>>20),
+			Message: fmt.Sprintf("%d MB of this log were dropped, because VictoriaLogs did not take them", missing>>20),
 		}})
 	}
 	return kept, nil

@@ -18,27 +18,27 @@ import (
 
 const (
 	interval = time.Second
-	// retryAfter is the pause after the log search did not take lines.
+	// retryAfter is the pause after VictoriaLogs did not take lines.
 	retryAfter = 5 * time.Second
-	// answerWithin limits a request to the log search.
+	// answerWithin limits a request to VictoriaLogs.
 	answerWithin = 30 * time.Second
 	// pieceSize is how many bytes of a file are read at once.
 	pieceSize = 1 << 20
 )
 
-// Collector sends the log lines of a node's containers to the log search. It keeps them until they are stored
+// Collector sends the log lines of a node's containers to VictoriaLogs. It keeps them until they are stored
 // there. A line may be sent twice if either of the two is restarted, or if the answer to a request is lost.
 type Collector struct {
 	// Pods is the folder of the kubelet's logs. Folder is one in the same file system for the collector's own files.
 	Pods, Folder string
-	// Search is the address of the log search.
+	// Search is the address of VictoriaLogs.
 	Search string
 	// Identity returns the service of a pod and its current role.
 	Identity func(namespace, pod string) (service, role string)
 	Now      func() time.Time
 
 	progress
-	// failure is why the last request to the log search has failed. The next one is made after retryAt.
+	// failure is why the last request to VictoriaLogs has failed. The next one is made after retryAt.
 	failure error
 	retryAt time.Time
 	// batch holds encoded records, and read the offsets after them.
@@ -57,7 +57,7 @@ type note struct {
 // NeedLeaderElection returns false: every node has its own collector.
 func (c *Collector) NeedLeaderElection() bool { return false }
 
-// Start collects until the context ends. Files are held beside the sending: a log search that does not answer must not
+// Start collects until the context ends. Files are held beside the sending: VictoriaLogs that does not answer must not
 // cost the lines of a pod that is deleted meanwhile.
 func (c *Collector) Start(ctx context.Context) error {
 	var both sync.WaitGroup
@@ -190,7 +190,7 @@ func (c *Collector) flush(ctx context.Context) error {
 	return nil
 }
 
-// failed leaves the log search alone for a while, and returns why.
+// failed leaves VictoriaLogs alone for a while, and returns why.
 func (c *Collector) failed(err error) error {
 	c.failure, c.retryAt = err, c.Now().Add(retryAfter)
 	return err

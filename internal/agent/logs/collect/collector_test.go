@@ -177,7 +177,7 @@ func TestCollector_KeepsLinesWhileTheSearchIsDown(t *testing.T) {
 	require.Equal(t, []string{"first"}, r.messages())
 }
 
-// The log search answers while the lines are only in its memory.
+// VictoriaLogs answers while the lines are only in its memory.
 func TestCollector_SendsAgainWhatAKilledSearchHasNotStored(t *testing.T) {
 	for _, agentToo := range []bool{false, true} {
 		r := newRig(t)
@@ -215,7 +215,8 @@ func TestCollector_SendsNothingAgainToTheSameProcess(t *testing.T) {
 	require.Equal(t, []string{"first", "second"}, r.messages())
 }
 
-// The address of a killed log search answers nothing for a while. A pod that lives and goes meanwhile keeps its lines.
+// The address of a killed VictoriaLogs answers nothing for a while. A pod that lives and goes meanwhile keeps its
+// lines.
 func TestCollector_HoldsLogsWhileTheSearchHangs(t *testing.T) {
 	r := newRig(t)
 	asked, answer := make(chan struct{}), make(chan struct{})

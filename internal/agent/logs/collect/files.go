@@ -1,4 +1,4 @@
-// Package collect reads the logs of all containers of a node and sends them to the log search.
+// Package collect reads the logs of all containers of a node and sends them to VictoriaLogs.
 package collect
 
 import (

@@ -37,7 +37,7 @@ func encode(out []byte, from container, service, role string, record logs.Record
 	out = append(out, '"')
 	message := record.Message
 	if message == "" {
-		message = " " // the log search replaces an empty message by a text about it
+		message = " " // VictoriaLogs replaces an empty message by a text about it
 	}
 	for _, field := range []logs.Attribute{
 		{Key: "_msg", Value: message},
@@ -83,7 +83,7 @@ func started(c container, at time.Time) logs.Record {
 	return record
 }
 
-// Send stores JSON lines in the log search.
+// Send stores JSON lines in VictoriaLogs.
 func Send(ctx context.Context, url string, lines []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
@@ -93,12 +93,12 @@ func Send(ctx context.Context, url string, lines []byte) error {
 	}
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return fmt.Errorf("send rows to the log search: %w", err)
+		return fmt.Errorf("send rows to VictoriaLogs: %w", err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode/100 != 2 {
 		text, _ := io.ReadAll(io.LimitReader(response.Body, 300))
-		return fmt.Errorf("send rows to the log search: %s: %s", response.Status, text)
+		return fmt.Errorf("send rows to VictoriaLogs: %s: %s", response.Status, text)
 	}
 	return nil
 }

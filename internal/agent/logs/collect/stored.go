@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// storedAfter is how long the log search has to live on, until the lines that it has taken count as stored. It answers
+// storedAfter is how long VictoriaLogs has to live on, until the lines that it has taken count as stored. It answers
 // while they are only in its memory. It begins to write them within a second plus twice its -inmemoryDataFlushInterval,
 // which is 5 seconds by default.
 const storedAfter = 20 * time.Second
@@ -23,16 +23,16 @@ const storedAfter = 20 * time.Second
 // offsets say for each held file up to where its lines have come.
 type offsets map[string]int64
 
-// progress follows the lines from the log search's answer to its disk. Only stored is saved.
+// progress follows the lines from VictoriaLogs' answer to its disk. Only stored is saved.
 type progress struct {
 	// sent lines were taken. Of them, those up to storing will be stored at the time due.
 	sent, storing, stored offsets
 	due                   time.Time
-	// process names the process of the log search that has taken the lines which are not stored.
+	// process names the process of VictoriaLogs that has taken the lines which are not stored.
 	process string
 }
 
-// see notes which process of the log search runs. Another one than before does not have the lines that were not stored.
+// see notes which process of VictoriaLogs runs. Another one than before does not have the lines that were not stored.
 func (p *progress) see(process string, now time.Time) {
 	switch {
 	case process != p.process:
@@ -60,14 +60,14 @@ func (c *Collector) confirm(ctx context.Context) error {
 	}
 	process, err := searchProcess(ctx, c.Search)
 	if err != nil {
-		return c.failed(fmt.Errorf("ask the log search since when it runs: %w", err))
+		return c.failed(fmt.Errorf("ask VictoriaLogs since when it runs: %w", err))
 	}
 	c.failure = nil
 	c.see(process, now)
 	return c.save()
 }
 
-// searchProcess returns the time at which the log search has started.
+// searchProcess returns the time at which VictoriaLogs has started.
 func searchProcess(ctx context.Context, search string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()

@@ -1,4 +1,4 @@
-// Package receive takes the spans of apps in their pods and stores them in the log search.
+// Package receive takes the spans of apps in their pods and stores them in VictoriaLogs.
 package receive
 
 import (

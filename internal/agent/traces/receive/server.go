@@ -24,7 +24,7 @@ const maxBody = 4 << 20
 // server takes the spans of one pod.
 type server struct {
 	namespace, service, pod string
-	// url is the log search's address for rows.
+	// url is VictoriaLogs' address for rows.
 	url string
 	// member returns the database member at an IP address, or nothing.
 	member func(ctx context.Context, ip string) string

@@ -31,7 +31,7 @@ type Watcher struct {
 	client.Reader
 	// Network opens the network namespace of a pod.
 	Network func(uid string) (*os.File, error)
-	// Search is the address of the log search.
+	// Search is the address of VictoriaLogs.
 	Search  string
 	Members *Members
 	servers map[types.UID]*http.Server

@@ -14,13 +14,14 @@ import (
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/need"
 )
 
 func imageOf(t *testing.T, name string) Image {
 	t.Helper()
 	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil {
-		t.Skip("there is no container engine")
+		need.Missing(t, "there is no container engine")
 	}
 	ref := datadir.NewestImage(t.Context(), e, name)
 	if ref == "" {

@@ -17,6 +17,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/tree"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // lockPollInterval is how often a waiting run checks whether the concurrency group is free.
@@ -41,10 +42,8 @@ func (p *Pipeline) lockGroup(ctx context.Context, plan *ci.Plan, wait func(text 
 		wait(p.cancelHolder(name, plan))
 	}
 	for errors.Is(err, syscall.EWOULDBLOCK) {
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, lockPollInterval) != nil {
 			return nil, problem.New(problem.Interrupted, "interrupted while waiting for another run")
-		case <-time.After(lockPollInterval):
 		}
 		file, err = tree.Lock(name, syscall.LOCK_EX|syscall.LOCK_NB)
 	}

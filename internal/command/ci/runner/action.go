@@ -11,7 +11,7 @@ import (
 	"regexp"
 	"strings"
 
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/schema"

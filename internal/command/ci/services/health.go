@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // state is a container's state as both engines report it.
@@ -61,10 +62,8 @@ func waitHealthy(ctx context.Context, e *engine.Engine, name string) error {
 			checked = time.Now()
 			_ = e.Run(ctx, "healthcheck", "run", name) // the next inspection has the result
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 300*time.Millisecond) != nil {
 			return ctx.Err()
-		case <-time.After(300 * time.Millisecond):
 		}
 	}
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // Values for Provider.From.
@@ -155,10 +156,8 @@ func retry(ctx context.Context, limit time.Duration, try func(ctx context.Contex
 		if done {
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 200*time.Millisecond) != nil {
 			return cmp.Or(err, ctx.Err())
-		case <-time.After(200 * time.Millisecond):
 		}
 	}
 }

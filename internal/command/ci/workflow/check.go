@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 )
 
 // check records what GitHub refuses although it fits the schema. Source: actions/runner, WorkflowTemplateConverter.cs

@@ -29,7 +29,7 @@ type Cluster struct {
 	mu     sync.Mutex
 	env    *v1alpha1.PawsEnvironment
 	silent bool
-	// rows are the records of the log search, sorted by time.
+	// rows are the records of VictoriaLogs, sorted by time.
 	rows []Row
 	// requests counts the requests for the environment.
 	requests int

@@ -65,7 +65,7 @@ func Environment(apps ...string) *v1alpha1.PawsEnvironment {
 	return env
 }
 
-// Failover returns what the log search has after a failover: patroni-1 was frozen at this time, and patroni-2 led nine
+// Failover returns what VictoriaLogs has after a failover: patroni-1 was frozen at this time, and patroni-2 led nine
 // seconds later.
 func Failover(env *v1alpha1.PawsEnvironment, at time.Time) []Row {
 	var rows []Row

@@ -12,7 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
-// Row is a record of the log search, as it answers it.
+// Row is a record of VictoriaLogs, as it answers it.
 type Row map[string]string
 
 // At returns when the record was written.

@@ -34,7 +34,7 @@ func Running(ctx context.Context, w *workspace.Workspace) (services.Environment,
 		PostgresTLS: pki.TrustFile("localhost", config.CAFile()), // all certificates are valid for this name
 		RedisUser:   redis.UserPipeline, RedisPassword: values[naming.KeyRedisOperator],
 	}
-	spec, err := w.Desired(ctx)
+	spec, err := w.Desired()
 	if err != nil {
 		return services.Environment{}, err
 	}

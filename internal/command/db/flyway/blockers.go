@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // blockers lists the sessions that one waits for: by a lock of PostgreSQL, or by that of Flyway, which it only polls.
@@ -23,10 +25,8 @@ func (d *Database) WatchBlockers(ctx context.Context, admin *pgx.Conn, say func(
 		defer close(done)
 		var told []int
 		for {
-			select {
-			case <-ctx.Done():
+			if sleep.For(ctx, time.Second) != nil {
 				return
-			case <-time.After(time.Second):
 			}
 			var pid int
 			var app, state, query string

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // Database is a database with the history of its migrations.
@@ -86,10 +88,8 @@ func (d *Database) locked(ctx context.Context, do func() error) error {
 		if free {
 			break
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, lockPause) != nil {
 			return fmt.Errorf("another migration is running: %w", ctx.Err())
-		case <-time.After(lockPause):
 		}
 	}
 	defer func() { _, _ = d.conn.Exec(context.WithoutCancel(ctx), "SELECT pg_advisory_unlock($1)", number) }()

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // Replica is a member that copies the leader.
@@ -46,10 +48,8 @@ func AwaitReplicas(ctx context.Context, admin *pgx.Conn, timeout time.Duration) 
 		if err != nil || !late || time.Since(began) > timeout {
 			return replicas, err
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 10*time.Millisecond) != nil {
 			return replicas, ctx.Err()
-		case <-time.After(10 * time.Millisecond):
 		}
 	}
 }

@@ -46,7 +46,7 @@ func Seed(ctx context.Context, w *workspace.Workspace, files []string, loaded fu
 }
 
 // seedFiles returns the SQL files that the apps name, in the order of their names.
-func seedFiles(stack *project.Stack) []string {
+func seedFiles(stack project.Stack) []string {
 	var files []string
 	for _, app := range stack.Apps {
 		if app.Seed == "" {

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/dev/jvm"
+	"github.com/paws360/pawskind/test/need"
 )
 
 const cart = `package shop;
@@ -30,7 +31,7 @@ class Cart {
 func start(t *testing.T) (Module, *Compiler) {
 	home := jvm.Home()
 	if home == "" {
-		t.Skip("there is no JDK 18 or newer")
+		need.Missing(t, "there is no JDK 18 or newer")
 	}
 	m := Module{Folder: t.TempDir(), home: home}
 	require.NoError(t, os.MkdirAll(m.Sources(), 0o755))

@@ -62,7 +62,7 @@ func Prepare(ctx context.Context, folder, cache string) (Module, error) {
 	}
 	sum := sha256.Sum256(append([]byte(folder), pom...))
 	known := filepath.Join(cache, hex.EncodeToString(sum[:8])+".classpath")
-	if content, err := confined.ReadData(known); err == nil && exists(m.Classes()) {
+	if content, err := confined.ReadData(known); err == nil && confined.Exists(m.Classes()) {
 		m.Classpath = string(content)
 		return m, nil
 	}
@@ -119,7 +119,7 @@ func (m Module) developerTools(ctx context.Context) (string, error) {
 	repository := before[strings.LastIndex(before, string(os.PathListSeparator))+1:]
 	jar := filepath.Join(repository, "org/springframework/boot/spring-boot-devtools", match[1],
 		"spring-boot-devtools-"+match[1]+".jar")
-	if exists(jar) {
+	if confined.Exists(jar) {
 		return jar, nil
 	}
 	err := m.maven(ctx, "dependency:get", "-Dtransitive=false",
@@ -129,7 +129,7 @@ func (m Module) developerTools(ctx context.Context) (string, error) {
 
 func (m Module) maven(ctx context.Context, args ...string) error {
 	program := filepath.Join(m.Folder, "mvnw")
-	if !exists(program) {
+	if !confined.Exists(program) {
 		program = "mvn"
 	}
 	command := exec.CommandContext(ctx, program, append([]string{"-q", "-B"}, args...)...)
@@ -175,11 +175,6 @@ func mainClass(sources string) (string, error) {
 		err = fmt.Errorf("no class in %s has @SpringBootApplication", sources)
 	}
 	return found, err
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }
 
 // Command returns the command that runs the application with an agent in its JVM. The developer tools ask for changes

@@ -8,13 +8,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/dev/jvm"
+	"github.com/paws360/pawskind/test/need"
 )
 
 // A project's .mvn/jvm.config can choose a garbage collector. Java does not start with two.
 func TestMaven_AcceptsTheProjectsGarbageCollector(t *testing.T) {
 	m := Module{Folder: t.TempDir(), home: jvm.Home()}
 	if m.home == "" {
-		t.Skip("there is no JDK")
+		need.Missing(t, "there is no JDK")
 	}
 	t.Setenv("MAVEN_OPTS", "")
 	for _, collector := range []string{"G1", "Parallel", "Serial"} {

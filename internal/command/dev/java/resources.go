@@ -45,7 +45,7 @@ func (m Module) copyResources(ctx context.Context, known []string) ([]string, er
 		return known, fmt.Errorf("copy the resources: %w", err)
 	}
 	for _, name := range known {
-		if !exists(filepath.Join(m.Resources(), name)) {
+		if !confined.Exists(filepath.Join(m.Resources(), name)) {
 			if err := confined.Remove(filepath.Join(m.Classes(), name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return names, fmt.Errorf("remove a deleted resource: %w", err)
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/dev/jvm"
+	"github.com/paws360/pawskind/test/need"
 )
 
 func hosts() []Host {
@@ -41,7 +42,7 @@ func TestReplace(t *testing.T) {
 
 func TestNodeHook_ResolvesNames(t *testing.T) {
 	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("node is not installed")
+		need.Missing(t, "node is not installed")
 	}
 	hooks, err := Install(t.TempDir(), hosts())
 	require.NoError(t, err)
@@ -57,7 +58,7 @@ func TestNodeHook_ResolvesNames(t *testing.T) {
 // Unfinished code with the databases behind it must not be open to the local network.
 func TestNodeHook_ListensOnlyForThisMachine(t *testing.T) {
 	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("node is not installed")
+		need.Missing(t, "node is not installed")
 	}
 	hooks, err := Install(t.TempDir(), hosts())
 	require.NoError(t, err)
@@ -77,7 +78,7 @@ func TestNodeHook_ListensOnlyForThisMachine(t *testing.T) {
 func TestJavaHook_ResolvesNames(t *testing.T) {
 	java := jvm.Home()
 	if java == "" {
-		t.Skip("there is no JDK 18 or newer")
+		need.Missing(t, "there is no JDK 18 or newer")
 	}
 	hooks, err := Install(t.TempDir(), hosts())
 	require.NoError(t, err)

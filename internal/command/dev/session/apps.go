@@ -28,7 +28,7 @@ type Options struct {
 }
 
 // selectApps returns the apps of a project to run here.
-func selectApps(stack *project.Stack, o Options) ([]App, error) {
+func selectApps(stack project.Stack, o Options) ([]App, error) {
 	var apps []App
 	for _, app := range stack.Apps {
 		if app.Once || len(o.Apps) > 0 && !slices.Contains(o.Apps, app.Name) {

@@ -48,7 +48,7 @@ func New(ctx context.Context, w *workspace.Workspace, o Options, p *progress.Pro
 	if err != nil {
 		return nil, err
 	}
-	if _, err := w.Desired(ctx); err != nil { // reads the project's apps
+	if err := w.Config.Unread; err != nil {
 		return nil, err
 	}
 	apps, err := selectApps(w.Config.Stack, o)

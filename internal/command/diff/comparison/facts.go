@@ -39,20 +39,20 @@ func OwnFacts(ctx context.Context, w *workspace.Workspace, mode string) (*parity
 			return nil, "", problem.New(problem.ClusterStopped, "the mode %s needs the running environment", mode)
 		}
 		mode = ModeStructural
-		facts, err = declaredFacts(ctx, w)
+		facts, err = declaredFacts(w)
 	}
 	if err != nil {
 		return nil, "", err
 	}
-	if err := addVariables(ctx, w, facts); err != nil {
+	if err := addVariables(w, facts); err != nil {
 		return nil, "", err
 	}
 	facts.Behaviour = measured(w.Config)
 	return facts, mode, nil
 }
 
-func declaredFacts(ctx context.Context, w *workspace.Workspace) (*parity.Facts, error) {
-	env, err := w.Desired(ctx)
+func declaredFacts(w *workspace.Workspace) (*parity.Facts, error) {
+	env, err := w.Desired()
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func declaredFacts(ctx context.Context, w *workspace.Workspace) (*parity.Facts, 
 
 // addVariables adds the variables of the project's apps, which the cluster has only in Secrets, and the project's
 // secrets, to find those that are also the target's.
-func addVariables(ctx context.Context, w *workspace.Workspace, facts *parity.Facts) error {
+func addVariables(w *workspace.Workspace, facts *parity.Facts) error {
 	values, err := secrets.Read(w.Config.SecretsFile())
 	if err != nil {
 		return err
@@ -74,10 +74,10 @@ func addVariables(ctx context.Context, w *workspace.Workspace, facts *parity.Fac
 	for name, value := range values {
 		facts.AddSecret(name, value)
 	}
-	if _, err := w.Desired(ctx); err != nil { // reads the project's files
+	if err := w.Config.Unread; err != nil {
 		return err
 	}
-	render.AddVariables(facts, *w.Config.Stack)
+	render.AddVariables(facts, w.Config.Stack)
 	return nil
 }
 

@@ -63,7 +63,7 @@ func (d Diff) fix(ctx context.Context, r Result, onlyCritical bool) (bool, error
 	if !d.User.Confirm("Change " + project.File + " and apply it?") {
 		return false, problem.New(problem.Interrupted, "nothing was changed")
 	}
-	if err := d.Config.Rewrite(after); err != nil {
+	if err := d.Rewrite(ctx, after); err != nil {
 		return false, err
 	}
 	return true, d.applyIfRunning(ctx)
@@ -81,7 +81,7 @@ func (d Diff) follow(ctx context.Context, c *Comparison) error {
 		return err
 	}
 	if !bytes.Equal(before, after) {
-		if err := d.Config.Rewrite(after); err != nil {
+		if err := d.Rewrite(ctx, after); err != nil {
 			return err
 		}
 		d.User.Done("Wrote spec.parity to %s", project.File)

@@ -23,7 +23,7 @@ const parityConfigMap = "parity-target"
 // handOver writes the target's facts to the ConfigMap that the operator compares with, if they have changed.
 func (c *Comparison) handOver(ctx context.Context, client *kube.Client, env *v1alpha1.PawsEnvironment) error {
 	config := c.workspace.Config
-	here, err := declaredFacts(ctx, c.workspace)
+	here, err := declaredFacts(c.workspace)
 	if err != nil {
 		return err
 	}

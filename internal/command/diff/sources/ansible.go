@@ -11,6 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/diff/ansible"
 	"github.com/paws360/pawskind/internal/command/diff/jinja"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -61,7 +62,7 @@ var extraVariable = regexp.MustCompile(`(?:\s-e|--extra-vars)[= ]+['"]?(\w+)=`)
 func ansibleRoot(inventory string) string {
 	folder := filepath.Dir(inventory)
 	for range 4 {
-		if exists(folder, "roles") || exists(folder, "ansible.cfg") {
+		if confined.Exists(folder, "roles") || confined.Exists(folder, "ansible.cfg") {
 			return folder
 		}
 		folder = filepath.Dir(folder)

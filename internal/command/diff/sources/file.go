@@ -102,8 +102,3 @@ func folderName(root, folder string) string {
 	}
 	return filepath.Base(folder)
 }
-
-func exists(path ...string) bool {
-	_, err := os.Stat(filepath.Join(path...))
-	return err == nil
-}

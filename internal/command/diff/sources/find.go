@@ -82,11 +82,13 @@ var variableFolders = []string{"group_vars", "host_vars"}
 
 func kindOfFolder(path string) kind {
 	switch {
-	case exists(path, parity.LockFile):
+	case confined.Exists(path, parity.LockFile):
 		return none // the file itself is found
-	case exists(path, "kustomization.yaml"), exists(path, "kustomization.yml"), exists(path, "Kustomization"):
+	case confined.Exists(path, "kustomization.yaml"),
+		confined.Exists(path, "kustomization.yml"),
+		confined.Exists(path, "Kustomization"):
 		return kustomization
-	case exists(path, "Chart.yaml"):
+	case confined.Exists(path, "Chart.yaml"):
 		return helmChart
 	case hasTerraform(path):
 		return terraformModule
@@ -256,7 +258,7 @@ func findNamed(root, name string) []string {
 
 // chartOf returns the chart that a file of values belongs to: the one around it, or the only one of the project.
 func chartOf(root, values string) string {
-	if exists(filepath.Dir(values), "Chart.yaml") {
+	if confined.Exists(filepath.Dir(values), "Chart.yaml") {
 		return filepath.Dir(values)
 	}
 	var charts []string

@@ -7,9 +7,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -54,6 +56,7 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 	var locked parity.Facts // the target's pipeline wrote them, so they win
 	var read []parity.Facts
 	var failed []error
+	var lockTime time.Time
 	for _, group := range grouped(sources) {
 		found, err := l.read(ctx, group)
 		if err != nil {
@@ -62,6 +65,7 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 			failed = append(failed, err)
 		}
 		if group[0].kind == lockFile {
+			lockTime = modified(group[0].path)
 			locked.Merge(found)
 			locked.Name = cmp.Or(locked.Name, found.Name)
 			continue
@@ -70,7 +74,11 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 	}
 	facts := l.agreed(read)
 	if facts.Unread = append(facts.Unread, remainder...); len(locked.Facts) > 0 {
-		facts.Unread = nil // the lock has what these files lead to
+		// The lock has what these files led to when it was written. A checkout writes all files within a minute.
+		facts.Unread = slices.DeleteFunc(facts.Unread, func(u parity.Unread) bool {
+			name, _, _ := strings.Cut(u.Source, ":")
+			return modified(filepath.Join(p.Root, name)).Before(lockTime.Add(time.Minute))
+		})
 	}
 	if locked.Merge(facts); len(locked.Facts)+len(locked.Unread) == 0 {
 		locked.Miss(relative(p.Root, sources[0].path), "nothing in it can be compared")
@@ -228,4 +236,13 @@ func infer(f *parity.Facts) {
 	if members, found := f.Get("redis.members"); found && members.Value == "1" && !f.Describes("sentinel") {
 		f.Add("sentinel.members", "0", members.Source)
 	}
+}
+
+// modified returns when a file was last written, or the zero time.
+func modified(path string) time.Time {
+	info, err := os.Stat(path)
+	if err != nil {
+		return time.Time{}
+	}
+	return info.ModTime()
 }

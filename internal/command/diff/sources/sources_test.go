@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -112,5 +113,21 @@ func TestIsInventory(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "hosts.ini")
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 		require.Equal(t, want, isInventory(path), text)
+	}
+}
+
+func TestTarget_NamesUnreadFilesThatAreNewerThanTheLock(t *testing.T) {
+	root := t.TempDir()
+	lock, broken := filepath.Join(root, "parity.lock.yaml"), filepath.Join(root, "docker-compose.staging.yml")
+	facts := parity.Facts{Name: "staging", Facts: []parity.Fact{{Key: "postgres.version", Value: "17"}}}
+	content, err := facts.Lock(parity.BuiltIn())
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(lock, content, 0o600))
+	require.NoError(t, os.WriteFile(broken, []byte("services: ["), 0o600))
+	for age, unread := range map[time.Duration]int{0: 0, time.Hour: 1} {
+		require.NoError(t, os.Chtimes(lock, time.Time{}, time.Now().Add(-age)))
+		facts, err := Target(t.Context(), Place{root, "staging", parity.BuiltIn(), nil}, []string{lock, broken})
+		require.NoError(t, err)
+		require.Len(t, facts.Unread, unread)
 	}
 }

@@ -152,7 +152,7 @@ func (m *module) called(block *hclsyntax.Block) {
 	}
 	source, at, _ := m.attribute(block.Body, "source")
 	folder := filepath.Join(m.folder, source)
-	if !strings.HasPrefix(source, ".") || !exists(folder) {
+	if !strings.HasPrefix(source, ".") || !confined.Exists(folder) {
 		m.target.Miss(at, "the module "+source+" is not in this repository")
 		return
 	}

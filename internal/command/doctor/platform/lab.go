@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // lab runs the containers of the checks.
@@ -51,10 +52,8 @@ func eventually(ctx context.Context, holds func() bool) bool {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	for !holds() {
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 200*time.Millisecond) != nil {
 			return false
-		case <-time.After(200 * time.Millisecond):
 		}
 	}
 	return true

@@ -20,6 +20,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
@@ -206,7 +207,7 @@ func (a *apps) awaitPods(ctx context.Context, names []string, old []corev1.Pod) 
 		if time.Now().After(deadline) {
 			return fmt.Errorf("restart %s: not ready within %s", strings.Join(names, ", "), readyTimeout)
 		}
-		if err := pause(ctx, pollInterval); err != nil {
+		if err := sleep.For(ctx, pollInterval); err != nil {
 			return err
 		}
 	}

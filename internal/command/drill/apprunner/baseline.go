@@ -14,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/marks"
 	"github.com/paws360/pawskind/internal/command/drill/requests"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 const (
@@ -155,7 +156,7 @@ func (d *drill) firstPage(ctx context.Context, e endpoint) (request requests.Req
 				return request, answer
 			}
 		}
-		if time.Now().After(deadline) || pause(ctx, pollInterval) != nil {
+		if time.Now().After(deadline) || sleep.For(ctx, pollInterval) != nil {
 			return request, answer
 		}
 	}
@@ -181,7 +182,7 @@ func (d *drill) awaitRounds(ctx context.Context, limit time.Duration) string {
 		if failure.Status/100 == 4 {
 			refusals++
 		}
-		if streak = -1; refusals == 10 || time.Now().After(deadline) || pause(ctx, pollInterval) != nil {
+		if streak = -1; refusals == 10 || time.Now().After(deadline) || sleep.For(ctx, pollInterval) != nil {
 			return d.describe(failure)
 		}
 	}
@@ -232,7 +233,7 @@ func (d *drill) learn(ctx context.Context) (failure string, err error) {
 // watchHalf sends rounds one after the other.
 func (d *drill) watchHalf(ctx context.Context, from view) (h half, failure string, err error) {
 	for {
-		for began := time.Now(); d.sends() && time.Since(began) < pollInterval; _ = pause(ctx, roundInterval) {
+		for began := time.Now(); d.sends() && time.Since(began) < pollInterval; _ = sleep.For(ctx, roundInterval) {
 			h.rounds = append(h.rounds, d.round(ctx))
 			if answer, failed := h.rounds[len(h.rounds)-1].Failed(); failed {
 				return h, d.describe(answer), nil
@@ -271,7 +272,7 @@ func (d *drill) settle(ctx context.Context) (view, error) {
 		if err != nil || count == last || tries == 4 {
 			return v, err
 		}
-		if last = count; pause(ctx, pollInterval/2) != nil {
+		if last = count; sleep.For(ctx, pollInterval/2) != nil {
 			return v, ctx.Err()
 		}
 	}
@@ -318,7 +319,7 @@ func (d *drill) learnMarks(ctx context.Context, rounds []requests.Round) (failur
 			}
 			break
 		}
-		if before = now; pause(ctx, 2*pollInterval) != nil {
+		if before = now; sleep.For(ctx, 2*pollInterval) != nil {
 			return "", ctx.Err()
 		}
 	}

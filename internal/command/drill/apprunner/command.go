@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // command runs the user's tests or load again and again. Its methods do nothing if it is nil.
@@ -47,7 +48,7 @@ func (c *command) start(ctx context.Context) {
 	c.done = make(chan struct{})
 	go func() {
 		defer close(c.done)
-		for err := error(nil); err == nil; err = pause(ctx, roundInterval) {
+		for err := error(nil); err == nil; err = sleep.For(ctx, roundInterval) {
 			one := c.once(ctx)
 			c.mu.Lock()
 			c.runs = append(c.runs, one)

@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/health"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 	"github.com/paws360/pawskind/internal/stack/patroni/saslprep"
@@ -89,7 +90,7 @@ func (d *drill) awaitHealth(ctx context.Context, chosen func(component string) b
 			}) {
 			return nil
 		}
-		if err := pause(ctx, pollInterval); err != nil {
+		if err := sleep.For(ctx, pollInterval); err != nil {
 			return err
 		}
 	}
@@ -159,14 +160,4 @@ func (d *drill) lockHolders(ctx context.Context) ([]uint32, error) {
 	rows, _ := c.Query(ctx, `SELECT pid FROM pg_locks JOIN pg_stat_activity USING (pid)
 		WHERE locktype = 'advisory' AND granted AND (xact_start IS NULL OR xact_start = query_start)`)
 	return pgx.CollectRows(rows, pgx.RowTo[uint32])
-}
-
-// pause waits, unless the context ends before.
-func pause(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
-	}
 }

@@ -162,7 +162,7 @@ func (d *drill) readOptions() (file *requests.File, err error) {
 
 // prepare finds the apps, and checks the requests against them. It changes nothing.
 func (d *drill) prepare(ctx context.Context, file *requests.File) (err error) {
-	if _, err := d.Desired(ctx); err != nil { // has the host ports
+	if err := d.Config.Unread; err != nil {
 		return err
 	}
 	if d.client, d.env, err = d.OwnEnvironment(ctx); err != nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/drill/requests"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 const (
@@ -60,7 +61,7 @@ func (l *load) start(ctx context.Context, d *drill) {
 	l.stop = stop
 	slots := make(chan struct{}, maxRounds)
 	l.running.Go(func() {
-		for err := error(nil); err == nil; err = pause(starting, d.interval) {
+		for err := error(nil); err == nil; err = sleep.For(starting, d.interval) {
 			select {
 			case slots <- struct{}{}:
 			default:

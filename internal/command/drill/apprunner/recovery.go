@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/drill/appverdict"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 const (
@@ -71,7 +72,7 @@ func (t *trial) awaitRecovery(ctx context.Context) error {
 			t.judge(w, &limit)
 			return nil
 		}
-		if err := pause(ctx, pollInterval); err != nil {
+		if err := sleep.For(ctx, pollInterval); err != nil {
 			return err
 		}
 	}

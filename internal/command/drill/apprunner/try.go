@@ -11,6 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/appverdict"
 	"github.com/paws360/pawskind/internal/command/drill/marks"
 	"github.com/paws360/pawskind/internal/command/drill/requests"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 const (
@@ -134,7 +135,7 @@ func (t *trial) awaitNormal(ctx context.Context) (reason string, err error) {
 			}
 		}
 		deadline := time.Now().Add(limit)
-		for reason = t.awaitRounds(ctx, limit); reason == ""; _ = pause(ctx, pollInterval) {
+		for reason = t.awaitRounds(ctx, limit); reason == ""; _ = sleep.For(ctx, pollInterval) {
 			if t.before, err = t.settle(ctx); err != nil {
 				return "", err
 			}
@@ -172,14 +173,14 @@ func (t *trial) strike(ctx context.Context) (hit bool, err error) {
 	} else {
 		t.load.start(ctx, t.drill)
 	}
-	if err := pause(ctx, lead); err != nil {
+	if err := sleep.For(ctx, lead); err != nil {
 		return false, err
 	}
 	if t.before, err = t.observe(ctx); err == nil {
 		err = t.inject(t.Case, t.apps, t.before)
 	}
 	if err == nil && t.Kind != appverdict.Lag {
-		err = pause(ctx, outage)
+		err = sleep.For(ctx, outage)
 	}
 	if err != nil {
 		return false, err
@@ -247,7 +248,7 @@ func (t *trial) countMarks(ctx context.Context) error {
 		} else if !missing || time.Now().After(deadline) {
 			break
 		}
-		if err := pause(ctx, pollInterval); err != nil {
+		if err := sleep.For(ctx, pollInterval); err != nil {
 			return err
 		}
 	}
@@ -256,9 +257,10 @@ func (t *trial) countMarks(ctx context.Context) error {
 		app := t.blame(fate.Answer.App)
 		byApp[app] = append(byApp[app], fate)
 		count := t.counts[app]
-		if fate.Outcome == marks.Stored {
+		switch fate.Outcome {
+		case marks.Stored:
 			count.stored++
-		} else if fate.Outcome == marks.Unknown {
+		case marks.Unknown:
 			count.unknown++
 		}
 		t.counts[app] = count

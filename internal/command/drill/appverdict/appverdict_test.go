@@ -43,9 +43,10 @@ func TestStreakOf_EndsAtAFailureAndWaitsForOpenRounds(t *testing.T) {
 		var rounds []requests.Round
 		for i, letter := range "f" + outcomes { // the first one is from before the database was back
 			r := requests.Round{Start: time.Unix(int64(i), 0), End: time.Unix(100, 0)}
-			if letter == 'f' {
+			switch letter {
+			case 'f':
 				r.Answers = []requests.Answer{{Failure: "got no answer"}}
-			} else if letter == '.' {
+			case '.':
 				r.End = time.Time{}
 			}
 			rounds = append(rounds, r)

@@ -17,7 +17,7 @@ import (
 func TestOutside_UsesPublishedPorts(t *testing.T) {
 	config := &project.Config{Root: t.TempDir(), Bind: "0.0.0.0"}
 	config.Ports.Postgres = 15432
-	config.Stack = &project.Stack{Apps: []project.App{{Name: "backend", HostPort: 18080}}}
+	config.Stack = project.Stack{Apps: []project.App{{Name: "backend", HostPort: 18080}}}
 	require.NoError(t, os.MkdirAll(filepath.Dir(config.SecretsFile()), 0o755))
 	require.NoError(
 		t,

@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/render"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/internal/stack/fault"
 	"github.com/paws360/pawskind/internal/stack/patroni"
@@ -185,7 +186,7 @@ func (r *Runner) scaleOperator(ctx context.Context, replicas int32) error {
 		if err == nil && d.Status.ReadyReplicas == replicas && d.Status.Replicas == replicas {
 			return nil
 		}
-		if err := waitPoll(ctx); err != nil {
+		if err := sleep.For(ctx, pollInterval); err != nil {
 			return fmt.Errorf("wait for the operator to be scaled to %d: %w", replicas, err)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/pods"
 	"github.com/paws360/pawskind/internal/toolbox/clients"
 )
@@ -111,7 +112,7 @@ func StartClients(ctx context.Context, c *kube.Client, namespace, image string) 
 		if !apierrors.IsAlreadyExists(err) {
 			return nil, fmt.Errorf("start the drill's clients: %w", err)
 		}
-		if err := waitPoll(ctx); err != nil {
+		if err := sleep.For(ctx, pollInterval); err != nil {
 			return nil, fmt.Errorf("remove the clients of an earlier drill: %w", err)
 		}
 	}
@@ -120,7 +121,7 @@ func StartClients(ctx context.Context, c *kube.Client, namespace, image string) 
 		if err == nil && pods.IsReady(pod) {
 			return k, nil
 		}
-		if waiting := waitPoll(ctx); waiting != nil {
+		if waiting := sleep.For(ctx, pollInterval); waiting != nil {
 			why := ""
 			if err == nil {
 				why = pods.Waiting(pod)
@@ -142,16 +143,6 @@ func (k *Clients) Remove(ctx context.Context) error {
 }
 
 const pollInterval = 200 * time.Millisecond
-
-// waitPoll waits for the next poll.
-func waitPoll(ctx context.Context) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(pollInterval):
-		return nil
-	}
-}
 
 func (k *Clients) path(verb string) string {
 	return fmt.Sprintf("/api/v1/namespaces/%s/pods/http:%s:%d/proxy/%s", k.namespace, podName, clients.Port, verb)

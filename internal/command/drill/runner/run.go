@@ -10,6 +10,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/internal/stack/fault"
 	"github.com/paws360/pawskind/internal/toolbox/clients"
@@ -131,7 +132,7 @@ func (r *Runner) runOnce(ctx context.Context, k *clientSet, s drill.Scenario, nu
 	if err := r.converged(ctx, k, true); err != nil {
 		return run, fmt.Errorf("before the fault: %w", err)
 	}
-	if err := sleep(ctx, baseline); err != nil {
+	if err := sleep.For(ctx, baseline); err != nil {
 		return run, err
 	}
 	r.Log("run %d: %s", number, s.Title)
@@ -146,7 +147,7 @@ func (r *Runner) runOnce(ctx context.Context, k *clientSet, s drill.Scenario, nu
 	r.Log("run %d: waiting for recovery", number)
 	converged := r.recovered(ctx, k, injected)
 	awaitReady(ctx, watcher)
-	if err := sleep(ctx, observeAfter); err != nil {
+	if err := sleep.For(ctx, observeAfter); err != nil {
 		return run, err
 	}
 	r.Log("run %d: reading the members' final data", number)
@@ -165,7 +166,7 @@ func (r *Runner) runOnce(ctx context.Context, k *clientSet, s drill.Scenario, nu
 func awaitReady(ctx context.Context, watcher *statusWatcher) {
 	waiting, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
-	for !watcher.ready() && waitPoll(waiting) == nil {
+	for !watcher.ready() && sleep.For(waiting, pollInterval) == nil {
 	}
 }
 
@@ -194,18 +195,18 @@ func (r *Runner) hold(ctx context.Context, k *clientSet, s drill.Scenario, injec
 	if s.Succession {
 		waiting, cancel := context.WithDeadline(ctx, injected.Add(s.Hold-successionTime))
 		defer cancel()
-		for stopped := false; waitPoll(waiting) == nil; {
+		for stopped := false; sleep.For(waiting, pollInterval) == nil; {
 			counts, err := k.progress(waiting)
 			if err != nil {
 				continue
 			}
 			stopped = stopped || !writes(counts, s.System)
 			if stopped && len(counts) == k.routes() {
-				return sleep(ctx, successionTime)
+				return sleep.For(ctx, successionTime)
 			}
 		}
 	}
-	return sleep(ctx, s.Hold-time.Since(injected))
+	return sleep.For(ctx, s.Hold-time.Since(injected))
 }
 
 // writes reports whether a system accepts writes over any route.
@@ -216,19 +217,6 @@ func writes(counts map[string]int, system string) bool {
 		}
 	}
 	return false
-}
-
-// sleep waits while the clients go on.
-func sleep(ctx context.Context, d time.Duration) error {
-	if d <= 0 {
-		return ctx.Err()
-	}
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
-	}
 }
 
 // converged waits until every member is healthy. With writing, it also waits until all clients can
@@ -245,7 +233,7 @@ func (r *Runner) converged(ctx context.Context, k *clientSet, writing bool) erro
 		if waiting.Err() == nil { // later the reason would only be the timeout
 			why = reason
 		}
-		if err := waitPoll(waiting); err != nil {
+		if err := sleep.For(waiting, pollInterval); err != nil {
 			return fmt.Errorf("not healthy within %s: %s", startTimeout, why)
 		}
 	}
@@ -258,14 +246,14 @@ func (r *Runner) recovered(ctx context.Context, k *clientSet, injected time.Time
 	defer cancel()
 	// Do not check at once: the status may still be from before the fault, and each check takes CPU
 	// time that the members need for the failover.
-	if sleep(waiting, time.Second-time.Since(injected)) != nil {
+	if sleep.For(waiting, time.Second-time.Since(injected)) != nil {
 		return time.Time{}
 	}
 	for {
 		if ok, _ := r.healthy(waiting, k, true); ok {
 			return time.Now()
 		}
-		if waitPoll(waiting) != nil {
+		if sleep.For(waiting, pollInterval) != nil {
 			return time.Time{}
 		}
 	}
@@ -328,7 +316,7 @@ func (r *Runner) inject(
 	if at, target, err = r.declare(ctx, s.Faults, first); err != nil || len(s.Then) == 0 {
 		return at, target, nil, err
 	}
-	if err := sleep(ctx, s.ThenAfter); err != nil {
+	if err := sleep.For(ctx, s.ThenAfter); err != nil {
 		return at, target, nil, err
 	}
 	_, _, err = r.declare(ctx, s.Then, names[len(s.Faults):])

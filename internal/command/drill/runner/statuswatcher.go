@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
@@ -73,7 +74,7 @@ func (w *statusWatcher) follow(
 	}
 	for ctx.Err() == nil {
 		_ = w.listAndWatch(ctx, path, query, each)
-		_ = waitPoll(ctx)
+		_ = sleep.For(ctx, pollInterval)
 	}
 }
 
@@ -188,10 +189,7 @@ func (w *statusWatcher) watchAPI(ctx context.Context) {
 		case time.Since(lastAnswer) > apiTimeout && !down:
 			down = true
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(apiInterval):
-		}
+		_ = sleep.For(ctx, apiInterval)
 	}
 	if down {
 		w.addOutage(lastAnswer, time.Now())

@@ -1,4 +1,4 @@
-// Package cleanup finds what takes room on the disk, and deletes what can be made again.
+// Package cleanup finds what takes disk space, and deletes what can be made again.
 package cleanup
 
 import (
@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
-// Item is something that takes room.
+// Item is something that takes disk space.
 type Item struct {
 	// Owner is what it belongs to, such as images or snapshots.
 	Owner string `json:"owner"`
@@ -28,7 +28,7 @@ type Item struct {
 	path string
 }
 
-// Finder finds what takes room for a project, and for the container engine.
+// Finder finds what takes disk space for a project, and for the container engine.
 type Finder struct {
 	*workspace.Workspace
 	engine *engine.Engine
@@ -60,7 +60,7 @@ func Find(ctx context.Context, w *workspace.Workspace) ([]Item, error) {
 	return list, failed
 }
 
-// Free returns the free room on the disk of the project's data, or on that of the engine if it is less.
+// Free returns the free space on the disk of the project's data, or on that of the engine if it is less.
 func Free(ctx context.Context, w *workspace.Workspace) (bytes int64) {
 	e, _ := w.Engine(ctx)
 	for i, disk := range preflight.Disks(ctx, w.Config, e) {

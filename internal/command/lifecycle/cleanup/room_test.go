@@ -31,7 +31,7 @@ func TestRemove_MakesRoomForAStart(t *testing.T) {
 	require.NoError(t, err)
 	w := &workspace.Workspace{Config: config, Notify: t.Logf, Detail: t.Logf}
 	problems := func() error {
-		if found := preflight.Errors(preflight.JudgeRoom(preflight.Disks(t.Context(), config, nil))); len(found) > 0 {
+		if found := preflight.Errors(preflight.JudgeDiskSpace(preflight.Disks(t.Context(), config, nil))); len(found) > 0 {
 			return found
 		}
 		return nil

@@ -10,7 +10,7 @@ import (
 	"github.com/paws360/pawskind/internal/stack/usage"
 )
 
-// Result says what takes room, and what was freed.
+// Result says what takes disk space, and what was freed.
 type Result struct {
 	Items []Item `json:"items"`
 	// Unknown says what could not be read, so that it is missing in the list.
@@ -28,7 +28,7 @@ type User interface {
 	ShowRemovable(r Result)
 }
 
-// Run lists what takes room. Unless only the list is wanted, it asks, and then deletes what can be made again.
+// Run lists what takes disk space. Unless only the list is wanted, it asks, and then deletes what can be made again.
 func Run(ctx context.Context, w *workspace.Workspace, user User, list bool) (Result, error) {
 	unlock, err := w.Config.Lock()
 	if err != nil {
@@ -36,7 +36,7 @@ func Run(ctx context.Context, w *workspace.Workspace, user User, list bool) (Res
 	}
 	defer unlock()
 	items, _, err := progress.During(user, func(p *progress.Progress) ([]Item, error) {
-		p.Show(10, "Looking for what takes room")
+		p.Show(10, "Looking for what takes disk space")
 		return Find(ctx, w)
 	})
 	if ctx.Err() != nil {

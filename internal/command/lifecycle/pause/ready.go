@@ -11,6 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/services"
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/health"
 )
 
@@ -77,10 +78,8 @@ func retry(ctx context.Context, do func(context.Context) error) error {
 		if err == nil {
 			return nil
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, interval) != nil {
 			return err
-		case <-time.After(interval):
 		}
 	}
 }

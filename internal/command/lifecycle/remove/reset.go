@@ -35,8 +35,7 @@ func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) er
 	if err == nil {
 		w.Config.ForgetPause()
 		p.Show(60, "Deleting all data")
-		w.Config.Join(nil)
-		err = errors.Join(data.Delete(ctx, w.Config.ClusterData()), w.Config.KeepJoined())
+		err = errors.Join(data.Delete(ctx, w.Config.ClusterData()), w.Config.Joining(nil).KeepJoined())
 	}
 	if err == nil && !datadir.AnyOther(w.Config.DataDir, "") {
 		err = secrets.DeleteGenerated(w.Config.SecretsFile())

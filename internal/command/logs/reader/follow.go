@@ -15,6 +15,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
@@ -52,10 +53,8 @@ func (r *Reader) Follow(ctx context.Context, past []logs.Entry, show Print) erro
 				begin(pod)
 			}
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, time.Second) != nil {
 			return nil
-		case <-time.After(time.Second):
 		}
 	}
 }

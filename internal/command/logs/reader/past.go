@@ -15,10 +15,10 @@ import (
 	"github.com/paws360/pawskind/internal/stack/logs/search"
 )
 
-// searchDelay is how long a line may take until the log search has it. Newer lines are read from Kubernetes.
+// searchDelay is how long a line may take until VictoriaLogs has it. Newer lines are read from Kubernetes.
 const searchDelay = 15 * time.Second
 
-// Past returns the messages up to now, sorted by time. If the log search does not answer, it returns those that
+// Past returns the messages up to now, sorted by time. If VictoriaLogs does not answer, it returns those that
 // Kubernetes still has, and notes it.
 func (r *Reader) Past(ctx context.Context, note func(string, ...any)) ([]logs.Entry, error) {
 	if r.Tail == 0 {
@@ -37,11 +37,11 @@ func (r *Reader) Past(ctx context.Context, note func(string, ...any)) ([]logs.En
 		return found, searchProblem(err)
 	}
 	pods, selectErr := r.pods(ctx)
-	if selectErr != nil && len(found) == 0 { // an existing pod, or one that the log search remembers
+	if selectErr != nil && len(found) == 0 { // an existing pod, or one that VictoriaLogs remembers
 		return nil, selectErr
 	}
 	if err != nil {
-		note("The log search does not answer, so these are the lines that Kubernetes still has: %v", err)
+		note("VictoriaLogs does not answer, so these are the lines that Kubernetes still has: %v", err)
 	} else if recent := now.Add(-searchDelay); since.Before(recent) {
 		since = recent
 	}
@@ -56,7 +56,7 @@ func searchProblem(err error) error {
 	if err == nil {
 		return nil
 	}
-	return problem.New(problem.SearchFailed, "the log search cannot answer the query").Because(err)
+	return problem.New(problem.SearchFailed, "VictoriaLogs cannot answer the query").Because(err)
 }
 
 // merge adds the messages of more that are not in found, and sorts all by time.
@@ -66,7 +66,7 @@ func merge(found, more []logs.Entry) []logs.Entry {
 		pod, text string
 	}
 	keyOf := func(e logs.Entry) key {
-		text, _, _ := strings.Cut(e.Message, "\n") // the log search may have only the first lines yet
+		text, _, _ := strings.Cut(e.Message, "\n") // VictoriaLogs may have only the first lines yet
 		return key{e.Time.UnixNano(), e.Pod, text}
 	}
 	known := map[key]bool{}

@@ -9,7 +9,7 @@ import (
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
-// The newest lines come from Kubernetes, because the log search gets them a little later.
+// The newest lines come from Kubernetes, because VictoriaLogs gets them a little later.
 func TestMerge(t *testing.T) {
 	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	entry := func(second int, text string) logs.Entry {

@@ -1,4 +1,4 @@
-// Package reader reads log messages from the log search, and the newest ones from Kubernetes.
+// Package reader reads log messages from VictoriaLogs, and the newest ones from Kubernetes.
 package reader
 
 import (
@@ -44,7 +44,7 @@ type Options struct {
 	Query string
 }
 
-// Reader reads log messages from the log search and from Kubernetes.
+// Reader reads log messages from VictoriaLogs and from Kubernetes.
 type Reader struct {
 	Options
 	client *kube.Client

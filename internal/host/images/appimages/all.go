@@ -68,7 +68,7 @@ func (a All) Build(ctx context.Context, names []string, force bool) error {
 				names = append(names, image.Name)
 			}
 		}
-		env, err := a.Desired(ctx)
+		env, err := a.Desired()
 		if err != nil {
 			return err
 		}
@@ -108,7 +108,7 @@ func (a All) buildApps(
 	if !slices.ContainsFunc(names, isApp) {
 		return nil, names, nil
 	}
-	env, err := a.Desired(ctx)
+	env, err := a.Desired()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -137,7 +137,7 @@ func (a All) Load(ctx context.Context) error {
 	if cluster.StateOf(nodes) != cluster.Running {
 		return problem.New(problem.ClusterStopped, "the cluster %s is %s", a.Config.Name, cluster.StateOf(nodes))
 	}
-	env, err := a.Desired(ctx)
+	env, err := a.Desired()
 	if err != nil {
 		return err
 	}

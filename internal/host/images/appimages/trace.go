@@ -14,10 +14,10 @@ import (
 func (a All) Trace(
 	ctx context.Context, client *kube.Client, env *v1alpha1.PawsEnvironment, names []string,
 ) ([]string, error) {
-	if _, err := a.Desired(ctx); err != nil { // reads the project's apps
+	if err := a.Config.Unread; err != nil {
 		return nil, err
 	}
-	apps, err := kube.TracedApps(*a.Config.Stack, names)
+	apps, err := kube.TracedApps(a.Config.Stack, names)
 	if err != nil {
 		return nil, err
 	}
@@ -27,7 +27,7 @@ func (a All) Trace(
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.Config.Timeout)
 	defer cancel()
-	a.Show(30, "Waiting for the log search")
+	a.Show(30, "Waiting for VictoriaLogs")
 	if err := client.AwaitLogSearch(ctx); err != nil {
 		return nil, problem.OrInterrupted(ctx, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // Folder is a folder in the user's cache in which one process at a time makes node images.
@@ -47,11 +48,9 @@ func (f Folder) Lock(ctx context.Context, p *progress.Progress) (unlock func(), 
 			p.Show(-1, "waiting for another build of the node image")
 			reported = true
 		}
-		select {
-		case <-ctx.Done():
+		if sleep.For(ctx, 200*time.Millisecond) != nil {
 			_ = file.Close()
 			return nil, ctx.Err()
-		case <-time.After(200 * time.Millisecond):
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/test/need"
 )
 
 // fixture is an application with what its image must be like.
@@ -165,7 +166,7 @@ func main() {
 func TestEnsure_BuildsImagesThatRun(t *testing.T) {
 	used, err := engine.Detect(t.Context(), "auto")
 	if err != nil {
-		t.Skip("no container engine: ", err)
+		need.Missing(t, "no container engine: ", err)
 	}
 	for name, f := range fixtures {
 		t.Run(name, func(t *testing.T) {
@@ -225,7 +226,7 @@ func requirePage(t *testing.T, used *engine.Engine, image Image, page string) {
 func TestEnsure_NamesAppWithoutImage(t *testing.T) {
 	used, err := engine.Detect(t.Context(), "auto")
 	if err != nil {
-		t.Skip("no container engine: ", err)
+		need.Missing(t, "no container engine: ", err)
 	}
 	b := &Builder{Engine: used, Root: checkout, Progress: progress.New(io.Discard, progress.Style{Quiet: true})}
 	dockerfile := folder(t, map[string]string{"Dockerfile": "FROM pawskind.invalid/no/such:1\n"})
@@ -249,7 +250,7 @@ func TestEnsure_NamesAppWithoutImage(t *testing.T) {
 func TestEnsure_TrustsTheHostInEachStage(t *testing.T) {
 	used, err := engine.Detect(t.Context(), "auto")
 	if err != nil {
-		t.Skip("no container engine: ", err)
+		need.Missing(t, "no container engine: ", err)
 	}
 	if bundle, err := hostBundle(); err != nil || bundle == nil {
 		t.Skip("this machine has only public certificates: ", err)
@@ -275,7 +276,7 @@ func TestEnsure_TrustsTheHostInEachStage(t *testing.T) {
 func TestEnsure_BuildsFromOtherServicesAndContexts(t *testing.T) {
 	used, err := engine.Detect(t.Context(), "auto")
 	if err != nil {
-		t.Skip("no container engine: ", err)
+		need.Missing(t, "no container engine: ", err)
 	}
 	b := &Builder{
 		Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),

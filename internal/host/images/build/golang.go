@@ -34,7 +34,7 @@ var (
 // readGo finds the module of a command, and the folder with all modules that it needs.
 func readGo(folder string) (goProject, error) {
 	module := folder
-	for !exists(filepath.Join(module, "go.mod")) && module != filepath.Dir(module) {
+	for !confined.Exists(filepath.Join(module, "go.mod")) && module != filepath.Dir(module) {
 		module = filepath.Dir(module)
 	}
 	content, err := confined.ReadFile(filepath.Join(module, "go.mod"))
@@ -43,10 +43,10 @@ func readGo(folder string) (goProject, error) {
 	}
 	root := module
 	for parent := module; ; parent = filepath.Dir(parent) {
-		if exists(filepath.Join(parent, "go.work")) {
+		if confined.Exists(filepath.Join(parent, "go.work")) {
 			root = parent
 		}
-		if exists(filepath.Join(parent, ".git")) || parent == filepath.Dir(parent) {
+		if confined.Exists(filepath.Join(parent, ".git")) || parent == filepath.Dir(parent) {
 			break
 		}
 	}

@@ -3,7 +3,6 @@ package build
 import (
 	"encoding/xml"
 	"io"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -74,7 +73,7 @@ func readPom(folder string) (pom, error) {
 
 // readJava finds the whole project of an application, which can be a module of it.
 func readJava(folder string) (javaProject, error) {
-	if !exists(filepath.Join(folder, "pom.xml")) {
+	if !confined.Exists(filepath.Join(folder, "pom.xml")) {
 		return readGradle(folder)
 	}
 	project := javaProject{Root: folder, Java: defaultJava}
@@ -118,7 +117,7 @@ func (p pom) above(folder string) string {
 		if p.Parent.Path != nil {
 			relative = strings.TrimSpace(*p.Parent.Path)
 		}
-		if file := filepath.Join(folder, relative); relative != "" && exists(file) {
+		if file := filepath.Join(folder, relative); relative != "" && confined.Exists(file) {
 			if !strings.HasSuffix(file, ".xml") {
 				return file
 			}
@@ -149,11 +148,12 @@ var gradleJava = regexp.MustCompile(
 func readGradle(folder string) (javaProject, error) {
 	project := javaProject{Root: folder, Module: ".", Gradle: true, Java: defaultJava}
 	for root := folder; ; root = filepath.Dir(root) {
-		if exists(filepath.Join(root, "settings.gradle")) || exists(filepath.Join(root, "settings.gradle.kts")) {
+		if confined.Exists(filepath.Join(root, "settings.gradle")) ||
+			confined.Exists(filepath.Join(root, "settings.gradle.kts")) {
 			project.Root = root
 			break
 		}
-		if root == filepath.Dir(root) || exists(filepath.Join(root, ".git")) {
+		if root == filepath.Dir(root) || confined.Exists(filepath.Join(root, ".git")) {
 			break
 		}
 	}
@@ -197,9 +197,4 @@ func (p javaProject) manifest(name string) bool {
 			gradleFile.MatchString(name)
 	}
 	return path.Base(name) == "pom.xml" || strings.HasPrefix(name, ".mvn/")
-}
-
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
 }

@@ -58,7 +58,7 @@ func dotNetRoot(folder string) string {
 				root = parent
 			}
 		}
-		if exists(filepath.Join(parent, ".git")) || parent == filepath.Dir(parent) {
+		if confined.Exists(filepath.Join(parent, ".git")) || parent == filepath.Dir(parent) {
 			return root
 		}
 	}

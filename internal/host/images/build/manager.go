@@ -44,7 +44,7 @@ func managerOf(root, field string) manager {
 		return yarn1(field)
 	case name == "yarn" && version != "":
 		return yarn(version)
-	case exists(filepath.Join(root, "pnpm-lock.yaml")):
+	case confined.Exists(filepath.Join(root, "pnpm-lock.yaml")):
 		return pnpm(pnpmFor(root))
 	case strings.Contains(string(yarnLock), "# yarn lockfile v1"):
 		return yarn1(yarnClassic)
@@ -76,7 +76,8 @@ func npm(root string) manager {
 		Run:          "npm run",
 		RunWorkspace: "npm run --workspace=@",
 	}
-	if !exists(filepath.Join(root, "package-lock.json")) && !exists(filepath.Join(root, "npm-shrinkwrap.json")) {
+	if !confined.Exists(filepath.Join(root, "package-lock.json")) &&
+		!confined.Exists(filepath.Join(root, "npm-shrinkwrap.json")) {
 		m.Install = "npm --legacy-peer-deps install"
 	}
 	return m
@@ -125,7 +126,7 @@ func (m manager) build(project nodeProject, app packageJSON) string {
 		return ""
 	case project.Folder == ".":
 		return m.Run + " build"
-	case exists(filepath.Join(project.Root, "turbo.json")):
+	case confined.Exists(filepath.Join(project.Root, "turbo.json")):
 		return "turbo run build --env-mode=loose --filter=" + quote(app.Name)
 	}
 	return strings.ReplaceAll(m.RunWorkspace, "@", quote(app.Name)) + " build"

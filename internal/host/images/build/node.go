@@ -107,13 +107,13 @@ var harmless = regexp.MustCompile(
 // workspaceRoot returns the folder with the lock file: the application's own, or that of the workspaces around it.
 func workspaceRoot(folder string) string {
 	for root := folder; ; root = filepath.Dir(root) {
-		if slices.ContainsFunc(locks, func(lock string) bool { return exists(filepath.Join(root, lock)) }) {
+		if slices.ContainsFunc(locks, func(lock string) bool { return confined.Exists(filepath.Join(root, lock)) }) {
 			p, _ := readPackage(root)
-			if root == folder || p.Workspaces != nil || exists(filepath.Join(root, "pnpm-workspace.yaml")) {
+			if root == folder || p.Workspaces != nil || confined.Exists(filepath.Join(root, "pnpm-workspace.yaml")) {
 				return root
 			}
 		}
-		if root == filepath.Dir(root) || exists(filepath.Join(root, ".git")) {
+		if root == filepath.Dir(root) || confined.Exists(filepath.Join(root, ".git")) {
 			return folder
 		}
 	}
@@ -155,7 +155,7 @@ func versionFile(folder, name string) string {
 // startsWithoutTools reports whether the start script needs no development dependencies.
 func (p packageJSON) startsWithoutTools(folder string) bool {
 	_, prisma := p.Dependencies["@prisma/client"] // pruning would remove the generated client
-	return !prisma && !exists(filepath.Join(folder, "next.config.ts")) && p.runs("start", 0)
+	return !prisma && !confined.Exists(filepath.Join(folder, "next.config.ts")) && p.runs("start", 0)
 }
 
 // runs reports whether a script uses nothing but Node.js and production dependencies.

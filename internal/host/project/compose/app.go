@@ -10,6 +10,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/dockerfile"
 )
@@ -107,7 +108,7 @@ func (r *reader) build(app *project.App, s types.ServiceConfig, before ...string
 	if name, err := filepath.Rel(app.Path, dockerfilePath(s.Build)); err == nil {
 		app.Dockerfile = name
 	}
-	if !exists(dockerfilePath(s.Build)) {
+	if !confined.Exists(dockerfilePath(s.Build)) {
 		r.note(r.lines.find(s.Name, "build", ""), "The Dockerfile of %s does not exist: %s",
 			s.Name, r.relative(dockerfilePath(s.Build)))
 		r.notes[len(r.notes)-1].Unbuilt = app.Name

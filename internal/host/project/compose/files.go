@@ -57,7 +57,7 @@ func (r *reader) files(s types.ServiceConfig) []project.Mount {
 
 // inProject reports whether a file exists in the project's folder, which the nodes of the cluster mount.
 func (r *reader) inProject(file string) bool {
-	if file == "" || !exists(file) {
+	if file == "" || !confined.Exists(file) {
 		return false
 	}
 	resolved, err := filepath.EvalSymlinks(file)

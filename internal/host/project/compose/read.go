@@ -274,7 +274,10 @@ func Exists(folder string) bool { return Find(folder) != "" }
 
 // Find returns the name of the Compose file that docker compose would find in a folder, or "".
 func Find(folder string) string {
-	i := slices.IndexFunc(cli.DefaultFileNames, func(name string) bool { return exists(filepath.Join(folder, name)) })
+	i := slices.IndexFunc(
+		cli.DefaultFileNames,
+		func(name string) bool { return confined.Exists(filepath.Join(folder, name)) },
+	)
 	if i < 0 {
 		return ""
 	}

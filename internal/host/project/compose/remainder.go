@@ -136,7 +136,7 @@ func (r *reader) remainingVariables(m *member, used string) (names []string) {
 func remainingMounts(m *member, used string) (targets []string) {
 	var all []string
 	for _, v := range m.Volumes {
-		if v.Type == types.VolumeTypeBind && !(ownFolder.MatchString(v.Target) && smallFile(v.Source) == "") {
+		if v.Type == types.VolumeTypeBind && (!ownFolder.MatchString(v.Target) || smallFile(v.Source) != "") {
 			all = append(all, v.Target)
 		}
 	}

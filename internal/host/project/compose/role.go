@@ -118,7 +118,11 @@ func dockerfilePath(b *types.BuildConfig) string {
 	name := b.Dockerfile
 	if name == "" || name == "Dockerfile" {
 		name = "Dockerfile"
-		if lower := filepath.Join(b.Context, "dockerfile"); !exists(filepath.Join(b.Context, name)) && exists(lower) {
+		if lower := filepath.Join(
+			b.Context,
+			"dockerfile",
+		); !confined.Exists(filepath.Join(b.Context, name)) &&
+			confined.Exists(lower) {
 			return lower // builders accept this name, too
 		}
 	}

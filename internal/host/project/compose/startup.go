@@ -143,7 +143,7 @@ func (st *startup) locate(name string) (placed, bool) {
 		default:
 			continue
 		}
-		if p.content != "" || exists(p.source) {
+		if p.content != "" || confined.Exists(p.source) {
 			return p, true
 		}
 	}

@@ -178,11 +178,6 @@ func sizeOption(options string) int64 {
 	return 0
 }
 
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
-}
-
 // relative returns a path as the user knows it.
 func (r *reader) relative(file string) string {
 	if project.Within(r.root, file) {

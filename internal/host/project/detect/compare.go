@@ -100,7 +100,7 @@ func (f Found) runs(app project.App, s Service) bool {
 	if image != "" && (image == filepath.Base(folder) || s.module != nil && slices.Contains(s.module.names, image)) {
 		return true // it is published
 	}
-	return app.Container != nil && slices.ContainsFunc(app.Container.Volumes, func(v project.Volume) bool {
+	return slices.ContainsFunc(app.Volumes(), func(v project.Volume) bool {
 		return v.Source != "" && project.Within(v.Source, folder)
 	})
 }
@@ -165,10 +165,7 @@ func serviceAt(published string, stack project.Stack) (host string, port int) {
 		if app.HostPort == number {
 			return app.Name, app.Port
 		}
-		if app.Container == nil {
-			continue
-		}
-		for _, p := range app.Container.Ports {
+		for _, p := range app.OtherPorts() {
 			if p.HostPort == number {
 				return app.Name, p.Port
 			}

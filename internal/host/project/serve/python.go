@@ -239,7 +239,7 @@ func (s Server) serving(object, framework string) Server {
 	return s
 }
 
-// Two processes use two processors. Threads let a slow request not block the others.
+// Two processes use two CPUs. Threads let a slow request not block the others.
 func wsgi(object string) string {
 	if strings.Contains(object, "(") {
 		object = "'" + object + "'"

@@ -225,7 +225,8 @@ spec:
           timeoutSeconds: 3
         volumeMounts:
         - mountPath: /tmp
-          name: tmp
+          name: mount-0
+          readOnly: false
         - mountPath: /etc/pawskind/ca
           name: ca
           readOnly: true
@@ -241,7 +242,7 @@ spec:
       terminationGracePeriodSeconds: 20
       volumes:
       - emptyDir: {}
-        name: tmp
+        name: mount-0
       - configMap:
           name: paws360-ca
         name: ca

@@ -132,7 +132,11 @@ spec:
           timeoutSeconds: 3
         volumeMounts:
         - mountPath: /tmp
-          name: tmp
+          name: mount-0
+          readOnly: false
+        - mountPath: /etc/pawskind/ca
+          name: ca
+          readOnly: true
         - mountPath: /etc/site
           name: files-0
           readOnly: true
@@ -140,9 +144,6 @@ spec:
           name: files-1
           readOnly: true
           subPath: other.conf
-        - mountPath: /etc/pawskind/ca
-          name: ca
-          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -155,7 +156,10 @@ spec:
       terminationGracePeriodSeconds: 20
       volumes:
       - emptyDir: {}
-        name: tmp
+        name: mount-0
+      - configMap:
+          name: paws360-ca
+        name: ca
       - name: files-0
         secret:
           defaultMode: 292
@@ -169,6 +173,3 @@ spec:
         secret:
           defaultMode: 292
           secretName: site
-      - configMap:
-          name: paws360-ca
-        name: ca

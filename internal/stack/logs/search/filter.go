@@ -1,4 +1,4 @@
-// Package search finds records in the log search engine, VictoriaLogs.
+// Package search finds records in VictoriaLogs, VictoriaLogs.
 package search
 
 import (

@@ -10,7 +10,7 @@ type ParitySpecApplyConfiguration struct {
 	// Target is its name, such as staging.
 	Target *string `json:"target,omitempty"`
 	// ConfigMap has the facts of the target in its key target.yaml, as pawskind
-	// parity lock writes them. The keys accept.yaml and rules.yaml are optional.
+	// diff lock writes them. The keys accept.yaml and rules.yaml are optional.
 	ConfigMap *string `json:"configMap,omitempty"`
 }
 

@@ -16,6 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netns"
+
+	"github.com/paws360/pawskind/test/need"
 )
 
 // rig simulates a node and its pods with network namespaces, connected like those of the ptp
@@ -46,7 +48,7 @@ func newRig(t *testing.T, names ...string) *rig {
 		t.Skip("this test creates network namespaces, which needs root")
 	}
 	if _, err := exec.LookPath("nft"); err != nil {
-		t.Skip("this test needs nft from the package nftables")
+		need.Missing(t, "this test needs nft from the package nftables")
 	}
 	r := &rig{t: t, node: newNetwork(t), hosts: map[string]*host{}}
 	within(t, r.node, func() error {

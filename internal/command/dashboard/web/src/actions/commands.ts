@@ -27,7 +27,7 @@ export function actionsFor(component: Component, member?: Member): Action[] {
 
 const switchover = (member?: Member): Action => ({
   label: member ? 'Make leader' : 'Switch leader',
-  command: member ? `switchover --to ${member.name}` : 'switchover',
+  command: member ? `postgres switchover --to ${member.name}` : 'postgres switchover',
   effect: `${member?.name ?? 'The best replica'} becomes the PostgreSQL leader. Writes pause, and no data is lost.`,
 })
 

@@ -20,7 +20,7 @@ export interface Period {
 }
 
 /**
- * useHistory returns what happened in a period. The log search gets records some seconds late, so the page adds the
+ * useHistory returns what happened in a period. VictoriaLogs gets records some seconds late, so the page adds the
  * changes that it has seen itself.
  */
 export function useHistory(state: State, period: Period): { history: History; trouble?: Trouble } {
@@ -42,7 +42,7 @@ export function useHistory(state: State, period: Period): { history: History; tr
   return { history: { ...found, members, marks }, trouble }
 }
 
-/** recent returns marks for active faults that the log search does not have yet. */
+/** recent returns marks for active faults that VictoriaLogs does not have yet. */
 const recent = (faults: Fault[], marks: Mark[]): Mark[] =>
   faults
     .map((fault) => ({ ...fault, text: `fault ${fault.name}:` }))

@@ -9,20 +9,13 @@ import (
 	"strconv"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/util/intstr"
-	appsac "k8s.io/client-go/applyconfigurations/apps/v1"
 	coreac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
-
-// This file renders apps that run as Docker Compose runs services. An app's container gets what its spec asks for, and
-// nothing else.
 
 const (
 	containerName = "app"
@@ -33,11 +26,9 @@ const (
 // usualStop is how long Docker Compose waits for the end of a container.
 const usualStop = 10
 
-// containerPod returns the pod of an app with a container of its own. once is set if a Job runs it.
-func containerPod(
-	env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, start StartConfig, once bool,
-) *coreac.PodSpecApplyConfiguration {
-	c := app.Container
+// podSpec returns the pod of an app. Its container gets what Container asks for, and nothing else.
+func podSpec(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec, start StartConfig) *coreac.PodSpecApplyConfiguration {
+	c := Container(app)
 	seconds := int64(usualStop)
 	if c.StopSeconds != nil {
 		seconds = *c.StopSeconds
@@ -89,14 +80,19 @@ func containerPod(
 		spec.WithVolumes(volume)
 		container.WithVolumeMounts(mount)
 	}
-	if once || c.Restart == v1alpha1.RestartAlways {
-		return spec.WithContainers(container)
+	spec.WithContainers(container)
+	if !app.Once && c.Restart != v1alpha1.RestartAlways {
+		policy := corev1.ContainerRestartPolicyOnFailure
+		if c.Restart == v1alpha1.RestartNever {
+			policy = corev1.ContainerRestartPolicyNever
+		}
+		spec.Containers[0].WithRestartPolicy(policy)
+		spec.WithContainers(keeper(start.KeeperImage))
 	}
-	policy := corev1.ContainerRestartPolicyOnFailure
-	if c.Restart == v1alpha1.RestartNever {
-		policy = corev1.ContainerRestartPolicyNever
+	if app.Container == nil {
+		completeStrict(spec, app)
 	}
-	return spec.WithContainers(container.WithRestartPolicy(policy), keeper(start.KeeperImage))
+	return spec
 }
 
 func podSecurity(c *v1alpha1.AppContainerSpec) *coreac.PodSecurityContextApplyConfiguration {
@@ -111,7 +107,7 @@ func podSecurity(c *v1alpha1.AppContainerSpec) *coreac.PodSecurityContextApplyCo
 }
 
 func appContainer(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec) *coreac.ContainerApplyConfiguration {
-	c := app.Container
+	c := Container(app)
 	security := coreac.SecurityContext().WithReadOnlyRootFilesystem(c.ReadOnly)
 	security.RunAsUser, security.RunAsGroup = c.User, c.Group
 	if c.Privileged {
@@ -217,49 +213,9 @@ func keeper(image string) *coreac.ContainerApplyConfiguration {
 			WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("16Mi")}))
 }
 
-// containerService returns the Service of an app with a container of its own. All ports of its pods can be reached
-// under its name, also those that nobody declares, and from their start on.
-func containerService(env *v1alpha1.PawsEnvironment, app v1alpha1.AppSpec) *coreac.ServiceApplyConfiguration {
-	port := cmp.Or(app.Port, undeclaredPort)
-	service := pods.Service(env, app.Name, app.Name, port, app.Expose)
-	service.WithLabels(map[string]string{naming.LabelAllPorts: "true"})
-	service.Spec.WithPublishNotReadyAddresses(true)
-	used := []v1alpha1.AppPortSpec{{Port: port}}
-	for _, p := range app.Container.Ports {
-		number := p.Port
-		if slices.ContainsFunc(used, func(u v1alpha1.AppPortSpec) bool { return u.Port == p.Port && u.UDP == p.UDP }) {
-			if p.NodePort == 0 {
-				continue
-			}
-			number = p.NodePort // the same port is published twice
-		}
-		used = append(used, v1alpha1.AppPortSpec{Port: number, UDP: p.UDP})
-		one := pods.ServicePort("tcp-"+strconv.Itoa(int(number)), number).WithTargetPort(intstr.FromInt32(p.Port))
-		if p.UDP {
-			one.WithName("udp-" + strconv.Itoa(int(number))).WithProtocol(corev1.ProtocolUDP)
-		}
-		if p.NodePort != 0 {
-			service.Spec.WithType(corev1.ServiceTypeNodePort)
-			one.WithNodePort(p.NodePort)
-		}
-		service.Spec.WithPorts(one)
-	}
-	return service
-}
-
-// undeclaredPort is the port of the Service of an app without one. Kubernetes requires a port; 9 is the one on which
-// servers discard what they receive.
-const undeclaredPort int32 = 9
-
-// recreate replaces the pods of an app like Docker Compose: the old one ends before the new one starts, because both
-// can use the same files.
-func recreate() *appsac.DeploymentStrategyApplyConfiguration {
-	return appsac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
-}
-
 // OnlyStarted reports whether a dependency of the app has to be started, but need not be ready.
 func OnlyStarted(app v1alpha1.AppSpec, dependency string) bool {
-	return app.Container != nil && slices.Contains(app.Container.Started, dependency)
+	return slices.Contains(Container(app).Started, dependency)
 }
 
 // Ended reports whether an app has done its work and will not start again.

@@ -16,7 +16,6 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/build"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/stack/app"
@@ -32,33 +31,24 @@ func variablesSecretName(app string) string { return AppSecretName + "-env-" + a
 // ConnectionStrings:Shop.
 func namedSecretName(app string) string { return AppSecretName + "-named-" + app }
 
-// containerSpec translates a service of a Compose file. What its image decides is added by CompleteContainer.
-func containerSpec(a project.App, stack project.Stack, root string) v1alpha1.AppSpec {
+// addContainer adds the keys of a Compose service. What its image decides is added by CompleteContainer.
+func addContainer(spec *v1alpha1.AppSpec, a project.App, stack project.Stack, root string) {
 	c := a.Container
-	replicas := int32(max(a.Replicas, 1))
 	health := app.HealthProcess
 	if a.HostPort != 0 && !a.Once { // users who open the page expect an answer
 		health = app.HealthTCP
 	}
-	spec := v1alpha1.AppSpec{
-		Name: a.Name, Aliases: a.Aliases, Image: images.Repository(a.Name) + ":" + LocalTag,
-		Command: a.Entrypoint, Args: a.Command, WorkingDir: a.WorkingDir, Files: appFiles(a), Once: a.Once,
-		Port: int32(a.Port), Replicas: &replicas, SecretEnv: a.Secrets, DependsOn: a.DependsOn,
-		Health: v1alpha1.AppHealthSpec{
-			Path: cmp.Or(a.Health, health), ReadinessPath: cmp.Or(a.Readiness, app.HealthProcess),
-			StartupPath: a.Startup, LivenessPath: cmp.Or(a.Liveness, app.HealthProcess),
-		},
-		MetricsPath: a.Metrics, DrillPath: a.Drill, Resources: containerLimits(a.CPU, a.Memory),
-		Container: &v1alpha1.AppContainerSpec{
-			ReadOnly: c.ReadOnly, NoNewPrivileges: c.NoNewPrivileges, DropCapabilities: c.DropCapabilities,
-			Restart: v1alpha1.RestartPolicy(c.Restart), HealthCheck: healthCheck(c.HealthCheck), Hostname: c.Hostname,
-			TTY: c.TTY, Stdin: c.Stdin, StopSeconds: c.StopSeconds, Init: c.Init, Sysctls: c.Sysctls, Started: c.Started,
-			Probes: a.Readiness+a.Startup+a.Liveness != "",
-			Mounts: append(appMounts(a, root), covers(c.Volumes, root, stack.Private)...),
-		},
+	spec.Health = v1alpha1.AppHealthSpec{
+		Path: cmp.Or(a.Health, health), ReadinessPath: cmp.Or(a.Readiness, app.HealthProcess),
+		StartupPath: a.Startup, LivenessPath: cmp.Or(a.Liveness, app.HealthProcess),
 	}
-	if a.HostPort != 0 {
-		spec.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePort(a.HostPort)}
+	spec.Resources = containerLimits(a.CPU, a.Memory)
+	spec.Container = &v1alpha1.AppContainerSpec{
+		ReadOnly: c.ReadOnly, NoNewPrivileges: c.NoNewPrivileges, DropCapabilities: c.DropCapabilities,
+		Restart: v1alpha1.RestartPolicy(c.Restart), HealthCheck: healthCheck(c.HealthCheck), Hostname: c.Hostname,
+		TTY: c.TTY, Stdin: c.Stdin, StopSeconds: c.StopSeconds, Init: c.Init, Sysctls: c.Sysctls, Started: c.Started,
+		Probes: a.Readiness+a.Startup+a.Liveness != "",
+		Mounts: append(appMounts(a, root), covers(c.Volumes, root, stack.Private)...),
 	}
 	for _, p := range c.Ports {
 		port := v1alpha1.AppPortSpec{Port: int32(p.Port), UDP: p.UDP}
@@ -71,8 +61,7 @@ func containerSpec(a project.App, stack project.Stack, root string) v1alpha1.App
 		spec.Container.Hosts = append(spec.Container.Hosts, v1alpha1.AppHostSpec{Name: h.Name, Address: h.Address})
 	}
 	addRights(spec.Container, a)
-	addVariables(&spec, a, stack)
-	return spec
+	addVariables(spec, a, stack)
 }
 
 // addRights gives a service the capabilities that it asks for. Special rights need the consent of pawskind.yaml.

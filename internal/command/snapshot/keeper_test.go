@@ -1,0 +1,107 @@
+package snapshot
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
+	"github.com/paws360/pawskind/internal/host/workspace"
+)
+
+func TestRemove_RefusesTheWholeStore(t *testing.T) {
+	k := Keeper{Workspace: &workspace.Workspace{Config: &project.Config{Name: "pawskind", DataDir: t.TempDir()}}}
+	other := k.Store().Path("kept")
+	require.NoError(t, os.MkdirAll(other, 0o755))
+	for _, name := range []string{"", ".", "..", "a/b"} {
+		require.Error(t, k.Remove(t.Context(), name), "%q", name)
+	}
+	require.DirExists(t, other)
+}
+
+func TestExchange_KeepsWhatWasThere(t *testing.T) {
+	k := Keeper{Workspace: &workspace.Workspace{Config: &project.Config{
+		Name: "pawskind", DataDir: t.TempDir(), Root: t.TempDir(),
+	}}}
+	store, present := k.Store(), k.Config.ClusterData()
+	restore := func(name string) string {
+		require.NoError(t, os.MkdirAll(filepath.Join(store.Data(name), "of-"+name), 0o755))
+		kept, err := k.exchange(t.Context(), datadir.Place{Engine: &engine.Engine{}, Folder: k.Config.DataDir}, name)
+		require.NoError(t, err)
+		require.DirExists(t, filepath.Join(present, "of-"+name))
+		return kept
+	}
+	require.Empty(t, restore("first"), "after a reset, there is nothing to keep")
+	require.NoDirExists(t, store.Path("first"))
+	require.Equal(t, "second", restore("second"))
+	require.DirExists(t, filepath.Join(store.Data("second"), "of-first"))
+	list, err := store.List()
+	require.NoError(t, err)
+	require.Len(t, list, 1)
+}
+
+// withSnapshots returns the keeper of a project with these snapshots, each a minute newer than the one before.
+func withSnapshots(t *testing.T, names ...string) Keeper {
+	config := &project.Config{Name: "pawskind", Namespace: "shop", DataDir: t.TempDir(), Root: t.TempDir()}
+	k := Keeper{Workspace: &workspace.Workspace{Config: config}}
+	for i, name := range names {
+		require.NoError(t, os.MkdirAll(k.Store().Data(name), 0o755))
+		one := snapshotstore.Snapshot{Name: name, Time: time.Unix(int64(60*i), 0), Bytes: 1}
+		if one.Undoes() {
+			one.Bytes = 0
+		}
+		require.NoError(t, k.Store().Complete(one, name))
+	}
+	return k
+}
+
+func TestFind_TakesTheNewestThatTheUserSaved(t *testing.T) {
+	one, err := withSnapshots(t, "old", "new", snapshotstore.BeforeRestore(time.Now())).Find("")
+	require.NoError(t, err)
+	require.Equal(t, "new", one.Name)
+}
+
+func TestDelete_DeletesNoneIfOneIsUnknown(t *testing.T) {
+	k := withSnapshots(t, "kept")
+	require.ErrorContains(t, Delete(t.Context(), k.Workspace, nil, []string{"kept", "typo"}), "no snapshot typo")
+	require.DirExists(t, k.Store().Data("kept"))
+}
+
+// refusing is a user who agrees to no loss.
+type refusing struct{ up.User }
+
+var errRefused = errors.New("refused")
+
+func (refusing) ConfirmLoss(string) error { return errRefused }
+
+func TestRestore_ChangesNothingWithoutConsent(t *testing.T) {
+	k := withSnapshots(t, "saved")
+	present := filepath.Join(k.Config.ClusterData(), "shop")
+	require.NoError(t, os.MkdirAll(present, 0o755))
+	require.ErrorIs(t, Restore(t.Context(), k.Workspace, refusing{}, "saved"), errRefused)
+	require.ErrorContains(t, Undo(t.Context(), k.Workspace, refusing{}), "no restore has replaced data")
+	require.DirExists(t, present)
+	list, err := k.List()
+	require.NoError(t, err)
+	require.Len(t, list, 1)
+}
+
+func TestCheckRestore_RefusesDataOfAnotherVersion(t *testing.T) {
+	k := withSnapshots(t, "saved")
+	env := render.Default()
+	env.Namespace, env.Spec.Postgres.Version = "shop", "15"
+	require.NoError(t, os.MkdirAll(filepath.Join(k.Store().Data("saved"), "shop"), 0o755))
+	require.NoError(t, render.SaveShape(k.Store().Data("saved"), env))
+	require.NoError(t, k.CheckRestore(snapshotstore.Snapshot{Name: "saved"}, env))
+	env.Spec.Postgres.Version = "17"
+	require.ErrorContains(t, k.CheckRestore(snapshotstore.Snapshot{Name: "saved"}, env), "15")
+}
