@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -56,7 +57,7 @@ func withSnapshots(t *testing.T, names ...string) Keeper {
 	for i, name := range names {
 		require.NoError(t, os.MkdirAll(k.Store().Data(name), 0o755))
 		one := snapshotstore.Snapshot{Name: name, Time: time.Unix(int64(60*i), 0), Bytes: 1}
-		if one.Undoes() {
+		if strings.HasPrefix(name, "before-restore") {
 			one.Bytes = 0
 		}
 		require.NoError(t, k.Store().Complete(one, name))
