@@ -18,7 +18,7 @@ func (r *root) cleanup() *cobra.Command {
 		Short: "List what uses disk space, and delete what can be made again",
 		Long: `Lists images, volumes, logs, snapshots and everything else that takes disk space, with the command
 that deletes it. After a question it deletes only what nothing uses and what can be made again.
-Databases, snapshots and backups stay.`,
+That includes the clusters of projects whose folder is gone. Databases, snapshots and backups stay.`,
 		Example: `  pawskind cleanup --list
   pawskind cleanup`,
 		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error { return app.Cleanup(c.Context(), list) }),

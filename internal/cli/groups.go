@@ -26,7 +26,7 @@ func (r *root) addCommands(c *cobra.Command) {
 		slices.Concat([]*cobra.Command{r.db(), r.cache(), r.snapshot(), r.backup(), r.restore()}, r.shells())...)
 	group("Operate the stack", r.rebuild(), r.restart(), r.postgres(), r.upgrade(), r.secrets(), r.certs(), r.images(),
 		r.timeSync())
-	group("Stop and delete", r.pause(), r.resume(), r.stop(), r.reset(), r.cleanup(), r.uninstall())
+	group("Stop and delete", r.list(), r.pause(), r.resume(), r.stop(), r.reset(), r.cleanup(), r.uninstall())
 	c.AddCommand(r.configView(), r.version(), r.compose())
 
 	// Releases have these at the top.

@@ -13,8 +13,10 @@ import (
 	"github.com/paws360/pawskind/internal/command/lifecycle/cleanup"
 	"github.com/paws360/pawskind/internal/command/lifecycle/clock"
 	"github.com/paws360/pawskind/internal/command/lifecycle/pause"
+	"github.com/paws360/pawskind/internal/command/list"
 	"github.com/paws360/pawskind/internal/command/upgrade"
 	"github.com/paws360/pawskind/internal/host/images/appimages"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -49,6 +51,9 @@ func TestContractsOfTheLifecycle(t *testing.T) {
 	t.Run("restore", contract("restore", "pawskind restore -o json", backup.Restored{
 		From: "saved", Time: time.Unix(1, 0).UTC(), PostgresRows: &rows, EtcdKeys: &keys, Kept: "before", Seconds: 7,
 	}))
+	t.Run("list", contract("list", "pawskind list -o json", ListResult{[]list.Environment{{
+		Known: project.Known{Name: "shop", Ports: []project.HostPort{{Service: "web", Number: 3000}}}, State: "running",
+	}}}))
 	t.Run("cleanup", contract("cleanup", "pawskind cleanup -o json", cleanup.Result{
 		Items: []cleanup.Item{{Owner: "data", What: "data of the cluster shop", Bytes: 1, Command: "pawskind reset"}},
 	}))

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -34,7 +35,8 @@ It checks the machine first and reports all problems together. If the start fail
 it removes the cluster that it created. Data is always kept.`,
 		Example: `  pawskind up
   pawskind up --dry-run
-  pawskind up --databases-only`,
+  pawskind up --databases-only
+  pawskind up --copy-data`,
 		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
 			if c.Flags().Changed("databases-only") {
 				o.DatabasesOnly = &databasesOnly
@@ -54,6 +56,7 @@ it removes the cluster that it created. Data is always kept.`,
 	complete(c, "with", up.Metrics)
 	c.Flags().BoolVar(&databasesOnly, "databases-only", false,
 		"leave all other services to Docker Compose, until 'pawskind up --databases-only=false'")
+	c.Flags().BoolVar(&o.CopyData, "copy-data", false, "in a new git worktree: begin with a copy of the main one's data")
 	c.Flags().BoolVar(&o.Retain, "retain", false, "keep the cluster when the start fails")
 	return c
 }
@@ -63,11 +66,18 @@ type UpOptions struct {
 	up.Options
 	// DryRun prints what would be started, and starts nothing.
 	DryRun bool
+	// CopyData begins with the data of the main git worktree.
+	CopyData bool
 }
 
 // Up starts the stack from any state.
 func (a *App) Up(ctx context.Context, o UpOptions) error {
 	if !o.DryRun {
+		if o.CopyData {
+			if err := snapshot.CopyFromFirst(ctx, a.Workspace, a.UI); err != nil {
+				return err
+			}
+		}
 		return up.Up(ctx, a.Workspace, a.UI, o.Options)
 	}
 	preview, err := up.DryRun(ctx, a.Workspace, o.Options)

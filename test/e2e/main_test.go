@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/test/apps"
 	"github.com/paws360/pawskind/test/rights"
@@ -100,6 +101,7 @@ func cleanUp() {
 	if ids := strings.Fields(string(out)); len(ids) > 0 {
 		_ = exec.Command(engineName, append([]string{"rm", "-f", "-v"}, ids...)...).Run()
 	}
+	_ = exec.Command(engineName, "rm", "-f", cluster.Publisher(clusterName)).Run()
 	// It has the images of the deleted node, which a first start does not have.
 	_ = exec.Command(engineName, "volume", "rm", "-f", "pawskind-images-"+clusterName+"-control-plane").Run()
 }

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"net"
@@ -139,10 +140,12 @@ func TestUp_ReportsANetworkThatBlocksAllowedTraffic(t *testing.T) {
 func TestOnlyTheFourPortsAreOnTheHost(t *testing.T) {
 	in(t, reads)
 	out, err := exec.CommandContext(t.Context(), engineName,
-		"inspect", "--format", "{{json .HostConfig.PortBindings}}", node).Output()
+		"inspect", "--format", "{{json .HostConfig.PortBindings}}", node, cluster.Publisher(clusterName)).Output()
 	require.NoError(t, err)
 	var bindings map[string][]struct{ HostIP, HostPort string }
-	require.NoError(t, json.Unmarshal(out, &bindings))
+	for line := range bytes.Lines(out) {
+		require.NoError(t, json.Unmarshal(line, &bindings))
+	}
 	var inside, outside []string
 	for port, binding := range bindings {
 		inside = append(inside, port)

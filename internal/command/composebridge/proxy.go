@@ -90,8 +90,20 @@ func (p Proxy) Start(ctx context.Context, w Wanted) error {
 		return err
 	}
 	create := []string{
-		"create", "--name", p.name(), "--network", "kind", "--restart", "unless-stopped", "--read-only", "--cap-drop", "ALL",
-		"--label", labelState + "=" + state, w.Image, "forward",
+		"create",
+		"--name",
+		p.name(),
+		"--network",
+		cluster.Network,
+		"--restart",
+		"unless-stopped",
+		"--read-only",
+		"--cap-drop",
+		"ALL",
+		"--label",
+		labelState + "=" + state,
+		w.Image,
+		"forward",
 	}
 	steps := [][]string{append(create, arguments(w)...)}
 	for _, network := range w.Networks {

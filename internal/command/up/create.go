@@ -8,7 +8,6 @@ import (
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/render"
-	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 // checkShape refuses data that a new cluster could not use. Whatever can fail comes before an old cluster is deleted.
@@ -71,26 +70,10 @@ func (s *Start) setUpStorage(ctx context.Context) error {
 
 func (s *Start) clusterConfig(image string) cluster.Config {
 	kubeadm, containerd := nodeimage.KindPatches(s.engine)
-	ports := workspace.DatabasePorts(s.Config)
-	for _, p := range s.Config.Stack.PublishedRoutes() {
-		ports = append(ports, cluster.PortMapping{Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort)})
-	}
-	for _, app := range s.Config.Stack.Apps {
-		if app.HostPort != 0 {
-			ports = append(ports, cluster.PortMapping{Host: int32(app.HostPort), Node: cluster.NodePort(app.HostPort)})
-		}
-		for _, p := range app.OtherPorts() {
-			if p.HostPort != 0 {
-				ports = append(ports, cluster.PortMapping{
-					Host: int32(p.HostPort), Node: cluster.NodePort(p.HostPort), UDP: p.UDP,
-				})
-			}
-		}
-	}
 	return cluster.Config{
 		DataVolume: cluster.Volume{Name: s.data.Volume, Folder: s.data.Source(s.Config.ClusterData())},
 		Name:       s.Config.Name, Nodes: s.Config.Nodes, Image: image, DataDir: s.Config.ClusterData(), Bind: s.Config.Bind,
-		AuditPolicy: s.Config.AuditPolicy, Ports: ports, Mounts: render.HostFolders(s.Config),
+		AuditPolicy: s.Config.AuditPolicy, Mounts: render.HostFolders(s.Config),
 		KubeadmPatches: kubeadm, ContainerdPatches: containerd,
 	}
 }

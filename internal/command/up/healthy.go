@@ -3,6 +3,7 @@ package up
 import (
 	"context"
 	"strings"
+	"sync"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/certs"
@@ -18,6 +19,11 @@ func (s *Start) awaitHealthy(ctx context.Context) error {
 	ends := map[string]func(){
 		v1alpha1.ConditionEtcdReady: s.Phase("etcd ready"), v1alpha1.ConditionPostgresReady: s.Phase("PostgreSQL ready"),
 		v1alpha1.ConditionRedisReady: s.Phase("Redis ready"), v1alpha1.ConditionAppsReady: s.Phase("apps ready"),
+	}
+	if !s.found() { // otherwise the pods of the last start answer
+		var announcing sync.WaitGroup
+		announcing.Go(func() { s.announceApps(waiting) })
+		defer func() { cancel(); announcing.Wait() }()
 	}
 	report, err := s.client.Follow(waiting, s.env.Namespace, s.env.Name, s.stopped(), func(state kube.Step) {
 		for _, condition := range state.Ready {

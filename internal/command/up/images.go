@@ -18,16 +18,17 @@ func (s *Start) ensureImages(ctx context.Context) error {
 	if s.Config.Source == "" {
 		return s.Config.NoSource()
 	}
-	refs, err := s.builder().Ensure(ctx, render.ImageNames(s.env), false)
+	refs, err := s.builder().Ensure(ctx, append(render.ImageNames(s.env), images.Toolbox), false)
 	if err != nil && ctx.Err() == nil && render.UseDefaultPostgres(s.Config, s.env) {
 		s.Note("PostgreSQL %s cannot be provided, so %s runs: %s", s.Config.Stack.Postgres.Version,
 			s.env.Spec.Postgres.Version, images.Reason(err))
-		refs, err = s.builder().Ensure(ctx, render.ImageNames(s.env), false)
+		refs, err = s.builder().Ensure(ctx, append(render.ImageNames(s.env), images.Toolbox), false)
 	}
 	if err != nil {
 		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
 	}
-	s.refs = refs
+	s.refs, s.toolbox = refs, refs[images.Toolbox]
+	delete(s.refs, images.Toolbox)
 	apps := appimages.Builder{Config: s.Config, Engine: s.engine, Progress: s.Progress}
 	s.appRefs, s.leftOut, err = apps.Ensure(ctx, s.env)
 	for _, app := range s.leftOut {
@@ -62,7 +63,7 @@ func (s *Start) loadAppImages(ctx context.Context) error {
 		return err
 	}
 	if s.creates() {
-		_ = s.builder().RemoveOutdated(ctx, cluster.Names(nodes), s.Config.Name, s.appRefs) // they only take disk space
+		_ = s.builder().RemoveOutdated(ctx, cluster.Names(nodes), s.Config.Project, s.appRefs) // they only take disk space
 	}
 	return s.load(ctx, nodes, s.appRefs)
 }

@@ -7,8 +7,6 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/composebridge"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/internal/problem"
 )
 
 // joinCompose makes the databases reachable for the services that stay in Docker Compose, if the project has such.
@@ -22,12 +20,8 @@ func (s *Start) joinCompose(ctx context.Context) error {
 		return proxy.Remove(ctx)
 	}
 	s.Show(97, "Joining the network of Docker Compose")
-	image, err := s.builder().Provide(ctx, images.Toolbox, nil)
-	if err != nil {
-		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
-	}
 	wanted := composebridge.Wanted{
-		Image: image, Node: cluster.ControlPlane(s.Config.Name), Ports: composebridge.Ports(s.Config.Stack),
+		Image: s.toolbox, Node: cluster.ControlPlane(s.Config.Name), Ports: composebridge.Ports(s.Config.Stack),
 		Project: joined.Name, Networks: s.Config.Stack.Networks, Names: s.Config.Stack.DatabaseHosts(),
 	}
 	program, err := os.Executable()

@@ -2,6 +2,7 @@ package up
 
 import (
 	"context"
+	"time"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images"
@@ -40,6 +41,7 @@ func (s *Start) installLogSearch(ctx context.Context) error {
 // the folder of the data.
 func (s *Start) provide(ctx context.Context, title, name string, claim render.Claim) (image string, err error) {
 	s.Progress = s.user.Progress() // that of the start has ended
+	s.Then(5 * time.Second)
 	s.Show(-1, "%s", title)
 	nodes, err := s.cluster.Nodes(ctx)
 	if err != nil {

@@ -29,7 +29,11 @@ func (s *Start) checkHost(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	findings := preflight.Judge(preflight.Gather(ctx, s.Config, e, engineErr, cluster.HoldsPorts(s.nodes)))
+	facts := preflight.Gather(ctx, s.Config, e, engineErr)
+	if err := s.avoidBusyPorts(ctx, &facts); err != nil {
+		return err
+	}
+	findings := preflight.Judge(facts)
 	for _, note := range preflight.Notes(findings) {
 		s.Detail("%s", note)
 	}
@@ -43,6 +47,9 @@ func (s *Start) checkHost(ctx context.Context) error {
 		if !s.user.Confirm("Continue anyway?") {
 			return problem.New(problem.Interrupted, "stopped before anything was created")
 		}
+	}
+	if s.Config.Worktree != nil && s.isNew() {
+		s.Note("This git worktree has its own cluster, %s, with its own data and ports.", s.Config.Name)
 	}
 	if s.Config.Profile == project.ProfileFast {
 		s.Note("Profile fast: every component has a single member, so high availability is off.")

@@ -3,12 +3,12 @@ package up
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/kube"
-	"github.com/paws360/pawskind/internal/host/preflight"
 	"github.com/paws360/pawskind/internal/host/render"
 )
 
@@ -72,6 +72,7 @@ func (s *Start) connect(ctx context.Context) (string, error) {
 	if reason, err := s.outgrown(ctx, *record, wanted); reason != "" || err != nil {
 		return reason, err
 	}
+	s.nodePorts = record.Ports
 	render.UseNodePorts(s.env, *record)
 	if differences := record.Differences(wanted); len(differences) > 0 {
 		s.Note("The cluster %s differs from pawskind.yaml: %s. To apply the changes: pawskind down, then pawskind up "+
@@ -103,26 +104,14 @@ func (s *Start) outgrown(ctx context.Context, record cluster.Record, wanted clus
 		s.Clear()
 		return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
 	}
-	if joined, _ := s.Config.Joined(); joined != nil {
-		if taken := wanted.Record().Unpublished(cluster.Config{Ports: record.Ports}); len(taken) > 0 {
-			reason := fmt.Sprintf("publishes port %d, which the services in Docker Compose need", taken[0])
+	joined, _ := s.Config.Joined()
+	others := cluster.Without(s.hostPorts(), record.Ports)
+	for _, held := range cluster.Without(record.Ports, s.hostPorts()) {
+		if joined != nil || slices.ContainsFunc(others, func(p cluster.PortMapping) bool { return p.Host == held.Host }) {
+			reason := fmt.Sprintf("is of an earlier release and holds port %d", held.Host)
 			s.Clear()
 			return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
 		}
 	}
-	ports := record.Unpublished(wanted)
-	if len(ports) == 0 {
-		return "", nil
-	}
-	reason := fmt.Sprintf("does not publish port %d", ports[0])
-	s.Clear()
-	if s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason)) != nil {
-		s.Note(consequence+" To do so: pawskind up --yes", s.Config.Name, reason)
-		s.unpublished = ports
-		return "", nil
-	}
-	if problems := preflight.CheckPorts(ctx, s.Config, s.engine, ports); len(problems) > 0 {
-		return "", problems
-	}
-	return reason, nil
+	return "", nil
 }

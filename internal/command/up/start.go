@@ -34,13 +34,15 @@ type Start struct {
 	client *kube.Client
 	// outdated is why an existing cluster has to be created again.
 	outdated string
-	// unpublished are host ports that the existing cluster does not have.
-	unpublished []int32
+	// nodePorts are the host ports that the node of an earlier release publishes itself.
+	nodePorts []cluster.PortMapping
 	// nodeImage is the image of a new cluster's nodes.
 	nodeImage string
 	// refs are the references of pawskind's own images by name, and appRefs those of the apps.
 	refs    map[string]string
 	appRefs []string
+	// toolbox is the image that forwards ports. It runs beside the nodes.
+	toolbox string
 	leftOut []appimages.LeftOut
 
 	secrets map[string]string
@@ -67,7 +69,7 @@ func (s *Start) run(ctx context.Context) (Result, error) {
 	r := Result{
 		Cluster: s.Config.Name, Context: s.Config.Context(), Namespace: s.env.Namespace, Environment: s.env.Name,
 		Profile: s.Config.Profile, Health: v1alpha1.Unknown, LeftOut: appimages.NotRunning(s.leftOut),
-		Addresses: s.published(), Credentials: s.Config.SecretsFile(), Phases: phases, Seconds: seconds,
+		Addresses: s.Addresses(s.env), Credentials: s.Config.SecretsFile(), Phases: phases, Seconds: seconds,
 		Report: s.report, ComposeCommand: composebridge.Command(s.Config),
 	}
 	if s.report != nil {

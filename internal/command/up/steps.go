@@ -59,7 +59,7 @@ func steps() []step {
 			{name: "database filled", when: (*Start).hasScripts, run: (*Start).runScripts},
 		}},
 		{name: "volumes", when: (*Start).hasNewVolumes, run: (*Start).fillVolumes},
-		{name: "environment applied", run: (*Start).applyEnvironment},
+		{name: "environment applied", run: (*Start).applyEnvironment, meanwhile: []step{{run: (*Start).publishPorts}}},
 		{run: (*Start).undoFaults},
 		{name: "everything healthy", when: (*Start).waits, run: (*Start).awaitHealthy},
 		{when: (*Start).rotates, run: (*Start).finishRotation},

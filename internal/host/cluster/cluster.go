@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -126,12 +127,6 @@ func StateOf(nodes []Node) string {
 	return Absent
 }
 
-// HoldsPorts reports whether the nodes occupy the published ports. Every node that has not exited
-// does, including one that an interrupted run has only created.
-func HoldsPorts(nodes []Node) bool {
-	return slices.ContainsFunc(nodes, func(n Node) bool { return n.State != "exited" })
-}
-
 // Create creates the cluster and returns when its nodes have joined. They may not be ready yet. If
 // the context ends first, the nodes stay, and the next run continues with them.
 func (c *Cluster) Create(ctx context.Context, config Config) error {
@@ -139,6 +134,8 @@ func (c *Cluster) Create(ctx context.Context, config Config) error {
 	if err != nil {
 		return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
 	}
+	unlock, _ := lockNetwork(syscall.LOCK_SH) // a cluster can be created without
+	defer unlock()
 	_ = c.engine.Remove(ctx, c.holder()) // left by an interrupted start
 	config.stores = c.imageStores(ctx, config.Nodes, config.Image)
 	c.hold(ctx, config)
@@ -315,7 +312,7 @@ func (c *Cluster) Delete(ctx context.Context) error {
 			c.release(ctx, n.Name)
 		}
 	}
-	if err := c.kind.Delete(c.Name, ""); err != nil {
+	if err := errors.Join(c.Unpublish(ctx), c.kind.Delete(c.Name, "")); err != nil {
 		return problem.New(problem.ClusterNotDeleted, "cluster %s cannot be deleted", c.Name).Because(err)
 	}
 	_ = c.engine.Remove(ctx, c.holder()) // clusters of earlier releases have none

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,13 +19,7 @@ var update = flag.Bool("update", false, "update the golden files")
 func example() Config {
 	return Config{
 		Name: "pawskind", Nodes: 3, Image: "kindest/node:v1", Bind: "127.0.0.1",
-		DataDir: "/home/me/project/.local/data/pawskind",
-		Ports: []PortMapping{
-			{Host: 3000, Node: NodePort(3000)},
-			{Host: 8080, Node: NodePort(8080)},
-			{Host: 5432, Node: NodePortPostgres},
-			{Host: 6379, Node: NodePortRedis},
-		},
+		DataDir:           "/home/me/project/.local/data/pawskind",
 		KubeadmPatches:    []string{"kind: KubeletConfiguration\nfailCgroupV1: false\n"},
 		ContainerdPatches: []string{"[plugins.\"io.containerd.grpc.v1.cri\"]\n  restrict_oom_score_adj = true\n"},
 	}
@@ -45,16 +40,15 @@ func TestKindConfiguration(t *testing.T) {
 func TestDifferences(t *testing.T) {
 	c := example()
 	require.Empty(t, c.Record().Differences(c))
-	require.Empty(t, c.Record().Unpublished(c))
 	r := c.Record()
 	c.Nodes, c.Bind, c.AuditPolicy = 1, "0.0.0.0", "/home/me/policy.yaml"
-	c.Ports = []PortMapping{{Host: 3001, Node: NodePort(3000)}}
+	require.Len(t, r.Differences(c), 2, "the address changes without a new cluster")
+	r.Ports = []PortMapping{{Host: 3000, Node: NodePort(3000)}}
 	require.Equal(t, []string{
 		"it has 3 nodes instead of 1",
 		"it publishes ports on 127.0.0.1 instead of 0.0.0.0",
 		"it has no audit log",
 	}, r.Differences(c))
-	require.Equal(t, []int32{3001}, r.Unpublished(c))
 }
 
 func TestKind_AuditLogIsOptional(t *testing.T) {
@@ -124,22 +118,22 @@ func TestRecord_KeepsTheNodePortsOfTheFirstRelease(t *testing.T) {
 	r := Record{Ports: []PortMapping{
 		{Host: 3000, Node: 30300}, {Host: 8080, Node: 30080}, {Host: 5432, Node: NodePortPostgres},
 	}}
-	c := Config{Ports: []PortMapping{{Host: 8080, Node: NodePort(8080)}, {Host: 5432, Node: NodePortPostgres}}}
-	require.Empty(t, r.Unpublished(c))
+	wanted := []PortMapping{{Host: 8080, Node: NodePort(8080)}, {Host: 5432, Node: NodePortPostgres}}
+	require.Empty(t, Without(wanted, r.Ports))
 	require.Equal(t, int32(30080), r.NodePort(NodePort(8080)))
 	require.Equal(t, NodePort(8081), r.NodePort(NodePort(8081)))
 	require.Equal(t, int32(NodePortPostgres), r.NodePort(NodePortPostgres))
 }
 
 // The passwords of the databases must not go to another program on a changed port, nor to an app on the old one.
-func TestUnpublished_ComparesTheNodePortsOfDatabases(t *testing.T) {
+func TestWithout_ComparesTheNodePortsOfDatabases(t *testing.T) {
 	r := Record{Ports: []PortMapping{{Host: 6379, Node: NodePortRedis}, {Host: 5432, Node: NodePort(5432)}}}
-	for port, missing := range map[PortMapping][]int32{
-		{Host: 6379, Node: NodePortRedis}:    nil,
-		{Host: 6380, Node: NodePortRedis}:    {6380},
-		{Host: 5432, Node: NodePortPostgres}: {5432},
+	for port, missing := range map[PortMapping]int{
+		{Host: 6379, Node: NodePortRedis}:    0,
+		{Host: 6380, Node: NodePortRedis}:    1,
+		{Host: 5432, Node: NodePortPostgres}: 1,
 	} {
-		require.Equal(t, missing, r.Unpublished(Config{Ports: []PortMapping{port}}), port)
+		require.Len(t, Without([]PortMapping{port}, r.Ports), missing, port)
 	}
 }
 
@@ -150,4 +144,23 @@ func TestPause_TriesAgainOnABusyMachine(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "docker"), []byte(script), 0o755))
 	c := &Cluster{Name: "shop", engine: &engine.Engine{Kind: "docker"}}
 	require.NoError(t, c.Pause(t.Context(), []Node{{Name: "shop-control-plane", State: Running}}))
+}
+
+func TestPublishing_Arguments(t *testing.T) {
+	p := Publishing{Image: "toolbox", Bind: "::1", Address: "10.0.0.2", Ports: []PortMapping{
+		{Host: 5433, Node: NodePortPostgres}, {Host: 53, Node: NodePort(53), UDP: true},
+	}}
+	arguments := p.arguments("shop")
+	require.Equal(t, []string{
+		"--publish=[::1]:5433:30432", "--publish=[::1]:53:30553/udp", "toolbox", "forward",
+		"30432=shop-control-plane:30432,10.0.0.2:30432", "30553/udp=shop-control-plane:30553,10.0.0.2:30553",
+	}, arguments[len(arguments)-6:])
+}
+
+func TestRemoveNetwork_LeavesItToAClusterThatIsBeingCreated(t *testing.T) {
+	t.Setenv("XDG_CONFIG_HOME", t.TempDir())
+	unlock, err := lockNetwork(syscall.LOCK_SH)
+	require.NoError(t, err)
+	defer unlock()
+	require.NotPanics(t, func() { RemoveNetwork(t.Context(), nil) }, "the engine is not asked")
 }

@@ -2,9 +2,6 @@
 package cluster
 
 import (
-	"fmt"
-	"slices"
-
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 )
 
@@ -56,27 +53,13 @@ type Config struct {
 	// Mounts are further folders of the host.
 	Mounts []Mount
 	// Bind is the host address of the published ports.
-	Bind  string
-	Ports []PortMapping
+	Bind string
 	// AuditPolicy is a host file with the API server's audit policy. If empty, there is no audit log.
 	AuditPolicy string
 	// KubeadmPatches and ContainerdPatches are settings that this host needs.
 	KubeadmPatches, ContainerdPatches []string
 	// stores are the host folders with the images of the nodes. One that is "" or missing is not mounted.
 	stores []string
-}
-
-// PortMapping publishes a node's port on the host.
-type PortMapping struct {
-	Host, Node int32
-	UDP        bool `json:",omitempty"`
-}
-
-func (p PortMapping) protocol() v1alpha4.PortMappingProtocol {
-	if p.UDP {
-		return v1alpha4.PortMappingProtocolUDP
-	}
-	return v1alpha4.PortMappingProtocolTCP
 }
 
 // untaintedPatch allows pods on the control plane node, so that three nodes can run three members.
@@ -172,11 +155,6 @@ func (c Config) Kind() *v1alpha4.Cluster {
 					v1alpha4.Mount{HostPath: c.AuditPolicy, ContainerPath: auditPolicyPath, Readonly: true},
 				)
 			}
-			for _, p := range c.Ports {
-				node.ExtraPortMappings = append(node.ExtraPortMappings, v1alpha4.PortMapping{
-					ContainerPort: p.Node, HostPort: p.Host, ListenAddress: c.Bind, Protocol: p.protocol(),
-				})
-			}
 		}
 		k.Nodes = append(k.Nodes, node)
 	}
@@ -185,84 +163,3 @@ func (c Config) Kind() *v1alpha4.Cluster {
 
 // ControlPlane returns the name of a cluster's control plane node.
 func ControlPlane(name string) string { return name + "-control-plane" }
-
-// Name and namespace of the ConfigMap with the cluster's record.
-const (
-	recordNamespace = "kube-system"
-	recordName      = "pawskind-cluster"
-)
-
-// Record is the configuration that a cluster was created with. It is written last: a cluster
-// without a record is incomplete.
-type Record struct {
-	DataDir string `json:"dataDir"`
-	Nodes   int    `json:"nodes"`
-	Bind    string `json:"bind"`
-	Ports   []PortMapping
-	Mounts  []Mount `json:"mounts,omitempty"`
-	// Audited is set when the API server keeps an audit log.
-	Audited bool `json:"audited,omitempty"`
-}
-
-// Record returns the record of a cluster with this configuration.
-func (c Config) Record() Record {
-	return Record{
-		DataDir: c.DataDir, Nodes: c.Nodes, Bind: c.Bind, Ports: c.Ports, Mounts: c.Mounts, Audited: c.AuditPolicy != "",
-	}
-}
-
-// Differences lists for users how the cluster differs from the configuration, except for its ports.
-func (r Record) Differences(c Config) []string {
-	var list []string
-	if r.Nodes != c.Nodes {
-		list = append(list, fmt.Sprintf("it has %d nodes instead of %d", r.Nodes, c.Nodes))
-	}
-	if r.Bind != c.Bind {
-		list = append(list, fmt.Sprintf("it publishes ports on %s instead of %s", r.Bind, c.Bind))
-	}
-	switch wanted := c.AuditPolicy != ""; {
-	case wanted && !r.Audited:
-		list = append(list, "it has no audit log")
-	case !wanted && r.Audited:
-		list = append(list, "it has an audit log")
-	}
-	return list
-}
-
-// Unmounted returns the first folder of the configuration that the nodes do not mount, or "".
-func (r Record) Unmounted(c Config) string {
-	for _, m := range c.Mounts {
-		if !slices.Contains(r.Mounts, m) {
-			return m.Host
-		}
-	}
-	return ""
-}
-
-// Unpublished returns the host ports of the configuration that the cluster does not publish. The node ports of apps can
-// differ, because the first release had other ones.
-func (r Record) Unpublished(c Config) []int32 {
-	var ports []int32
-	for _, p := range c.Ports {
-		same := func(q PortMapping) bool {
-			return p.Host == q.Host && p.UDP == q.UDP && (p.Node == q.Node || !p.ofDatabase() && !q.ofDatabase())
-		}
-		if !slices.ContainsFunc(r.Ports, same) {
-			ports = append(ports, p.Host)
-		}
-	}
-	return ports
-}
-
-func (p PortMapping) ofDatabase() bool { return p.Node == NodePortPostgres || p.Node == NodePortRedis }
-
-// NodePort returns the node port that the cluster publishes on the host port which would have this one in a new
-// cluster.
-func (r Record) NodePort(usual int32) int32 {
-	for _, p := range r.Ports {
-		if !p.ofDatabase() && NodePort(int(p.Host)) == usual {
-			return p.Node
-		}
-	}
-	return usual
-}

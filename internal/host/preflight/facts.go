@@ -6,7 +6,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -15,21 +14,14 @@ import (
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/problem"
 )
 
-// Gather collects facts about the host. e and engineErr are the results of engine.Detect. If ours
-// is set, the project's own cluster occupies the ports, so they are not checked.
-func Gather(ctx context.Context, c *project.Config, e *engine.Engine, engineErr error, ours bool) Facts {
+// Gather collects facts about the host. e and engineErr are the results of engine.Detect.
+func Gather(ctx context.Context, c *project.Config, e *engine.Engine, engineErr error) Facts {
 	f := Facts{Engine: e, Profile: c.Profile, Nodes: c.Nodes, Now: time.Now()}
 	f.EngineState, f.EngineMessage = StateOf(engineErr)
 	f.Disks = Disks(ctx, c, e)
-	f.Ports = requiredPorts(c)
-	if !ours {
-		for i := range f.Ports {
-			checkPort(ctx, f.Engine, c.Bind, &f.Ports[i])
-		}
-	}
+	f.Ports = Ports(ctx, c, e)
 	f.InotifyInstances = kernelNumber("/proc/sys/fs/inotify/max_user_instances")
 	f.InotifyWatches = kernelNumber("/proc/sys/fs/inotify/max_user_watches")
 	f.FirstOpenPort = kernelNumber("/proc/sys/net/ipv4/ip_unprivileged_port_start")
@@ -71,15 +63,6 @@ func machineDisk(ctx context.Context, e *engine.Engine) (Disk, bool) {
 	return Disk{Path: "the virtual machine of " + e.Kind, Free: free, Device: math.MaxUint64}, err == nil && invalid == nil
 }
 
-// CheckPorts returns the problems of some host ports of the project.
-func CheckPorts(ctx context.Context, c *project.Config, e *engine.Engine, numbers []int32) problem.List {
-	ports := slices.DeleteFunc(requiredPorts(c), func(p Port) bool { return !slices.Contains(numbers, int32(p.Number)) })
-	for i := range ports {
-		checkPort(ctx, e, c.Bind, &ports[i])
-	}
-	return Errors(judgePorts(Facts{Ports: ports}))
-}
-
 // StateOf derives the engine's state from the error of engine.Detect.
 func StateOf(err error) (EngineState, string) {
 	switch {
@@ -102,22 +85,6 @@ func StateOf(err error) (EngineState, string) {
 		}
 	}
 	return EngineFails, err.Error()
-}
-
-func requiredPorts(c *project.Config) []Port {
-	ports := []Port{
-		{Number: c.Ports.Postgres, Purpose: "PostgreSQL", Key: "ports.postgres"},
-		{Number: c.Ports.Redis, Purpose: "Redis", Key: "ports.redis"},
-	}
-	for _, p := range c.Stack.PublishedRoutes() {
-		ports = append(ports, Port{Number: p.HostPort, Purpose: p.Service, Key: "ports: auto"})
-	}
-	for _, a := range c.Stack.Apps {
-		if a.HostPort != 0 {
-			ports = append(ports, Port{Number: a.HostPort, Purpose: a.Name, Key: "apps." + a.Name + ".hostPort"})
-		}
-	}
-	return ports
 }
 
 // disk returns the free space at a folder, or at its nearest existing parent.

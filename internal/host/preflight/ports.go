@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,24 +10,43 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
-// checkPort tests whether the port is free, and finds the process that uses it.
-func checkPort(ctx context.Context, e *engine.Engine, bind string, p *Port) {
-	if !inUse(ctx, bind, p.Number) {
-		return
+// Ports returns the project's host ports. Those that its own cluster publishes do not count as in use.
+func Ports(ctx context.Context, c *project.Config, e *engine.Engine) []Port {
+	containers := sync.OnceValue(func() string {
+		if e == nil {
+			return ""
+		}
+		out, _ := e.Output(ctx, "ps", "--format", "{{.Names}}\t{{.Ports}}") // then no holder is known
+		return string(out)
+	})
+	var ports []Port
+	for _, host := range c.HostPorts() {
+		p := Port{Number: host.Number, Purpose: host.Service, Key: host.Key}
+		if host.UDP {
+			continue
+		}
+		if inUse(ctx, c.Bind, p.Number) {
+			p.Holder.Container = publisherIn(containers(), p.Number)
+			p.InUse = !slices.Contains([]string{cluster.Publisher(c.Name), cluster.ControlPlane(c.Name)}, p.Holder.Container)
+		}
+		if p.InUse && p.Holder.Container == "" {
+			p.Holder = process(ctx, p.Number)
+		}
+		ports = append(ports, p)
 	}
-	p.InUse = true
-	p.Holder.Container = publisher(ctx, e, p.Number)
-	if p.Holder.Container == "" {
-		p.Holder = process(ctx, p.Number)
-	}
+	return ports
 }
 
 // inUse reports whether a program has a port. Listening alone does not show that: macOS lets one address listen beside
@@ -50,24 +70,16 @@ func inUse(ctx context.Context, bind string, port int) bool {
 	return err == nil
 }
 
-// publisher returns the container whose published port this is, or an empty string.
-func publisher(ctx context.Context, e *engine.Engine, port int) string {
-	if e == nil {
-		return ""
-	}
-	out, err := e.Output(ctx, "ps", "--format", "{{.Names}}\t{{.Ports}}")
-	if err != nil {
-		return ""
-	}
-	return publisherIn(string(out), port)
-}
-
+// publisherIn returns the container that publishes a port, or "". Engines join neighbours to a range.
 func publisherIn(table string, port int) string {
 	for line := range strings.Lines(table) {
 		name, ports, _ := strings.Cut(strings.TrimSpace(line), "\t")
 		for _, mapping := range strings.Split(ports, ", ") {
 			host, _, published := strings.Cut(mapping, "->")
-			if published && strings.HasSuffix(host, fmt.Sprintf(":%d", port)) {
+			first, last, _ := strings.Cut(host[strings.LastIndex(host, ":")+1:], "-")
+			low, _ := strconv.Atoi(first)
+			high, _ := strconv.Atoi(cmp.Or(last, first))
+			if published && low <= port && port <= high {
 				return name
 			}
 		}

@@ -2,7 +2,6 @@ package preflight
 
 import (
 	"bufio"
-	"context"
 	"errors"
 	"net"
 	"os"
@@ -221,7 +220,7 @@ func TestJudge_AcceptsACorrectedClock(t *testing.T) {
 	later := time.Now().Add(time.Hour)
 	require.NoError(t, os.Chtimes(config.SecretsFile(), later, later))
 	facts := fine()
-	gathered := Gather(t.Context(), config, nil, engine.ErrNone, true)
+	gathered := Gather(t.Context(), config, nil, engine.ErrNone)
 	facts.Now, facts.Latest = gathered.Now, gathered.Latest
 	found := Judge(facts)
 	require.Len(t, found, 1)
@@ -243,19 +242,23 @@ func TestStateOf(t *testing.T) {
 	require.Equal(t, EngineMissing, state)
 }
 
-func TestCheckPort_InUse(t *testing.T) {
+func TestPorts_InUse(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer func() { _ = listener.Close() }()
-	p := Port{Number: listener.Addr().(*net.TCPAddr).Port}
-	checkPort(context.Background(), nil, "127.0.0.1", &p)
+	c := &project.Config{Bind: "127.0.0.1", Ports: project.Ports{Postgres: listener.Addr().(*net.TCPAddr).Port}}
+	p := Ports(t.Context(), c, nil)[0]
 	require.True(t, p.InUse)
 	require.Equal(t, os.Getpid(), p.Holder.PID)
 
 	require.NoError(t, listener.Close())
-	p = Port{Number: p.Number}
-	checkPort(context.Background(), nil, "127.0.0.1", &p)
-	require.False(t, p.InUse)
+	require.False(t, Ports(t.Context(), c, nil)[0].InUse)
+}
+
+func TestPublisherIn_ReadsRanges(t *testing.T) {
+	const table = "shop-host-ports\t127.0.0.1:21000-21002->30500-30502/tcp\n"
+	require.Equal(t, "shop-host-ports", publisherIn(table, 21001))
+	require.Empty(t, publisherIn(table, 21003))
 }
 
 func TestListeners(t *testing.T) {

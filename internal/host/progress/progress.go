@@ -46,6 +46,8 @@ type Progress struct {
 	tasks     []*Task
 	rest      float64
 	workBegan time.Time
+	// promised is the shortest remaining time that was shown.
+	promised time.Duration
 	// shown is when the tasks were last shown. Closing stopRedraw ends the periodic redraw.
 	shown      time.Time
 	stopRedraw chan struct{}

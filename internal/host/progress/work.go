@@ -1,6 +1,7 @@
 package progress
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -38,7 +39,7 @@ func (p *Progress) Expect(d time.Duration) *Task {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	t := &Task{p: p, size: d.Seconds()}
-	p.tasks = append(p.tasks, t)
+	p.tasks, p.promised = append(p.tasks, t), 0
 	if p.stopRedraw == nil && !p.style.Quiet {
 		p.stopRedraw = make(chan struct{})
 		go p.keepShowing(p.stopRedraw)
@@ -129,7 +130,17 @@ func (p *Progress) showWork(now bool) {
 		return
 	}
 	p.shown = at
-	p.draw(strings.Join(slices.Compact(labels), ", ") + "; " + about(p.left()) + " left")
+	p.draw(strings.Join(slices.Compact(labels), ", ") + "; " + p.estimate())
+}
+
+// estimate words the remaining time. It never rises, although the measured speed falls during a long step.
+func (p *Progress) estimate() string {
+	left := p.left()
+	p.promised = min(left, cmp.Or(p.promised, left))
+	if left > 2*p.promised+time.Minute {
+		return "slower than estimated"
+	}
+	return about(p.promised) + " left"
 }
 
 // about rounds a duration for users.

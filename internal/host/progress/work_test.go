@@ -53,3 +53,18 @@ func TestPosition_FollowsTasks(t *testing.T) {
 03:05:35  95% Starting the databases
 `, out.String())
 }
+
+func TestEstimate_DoesNotRise(t *testing.T) {
+	now, pass := at()
+	p := newWith(&bytes.Buffer{}, Style{Quiet: true}, now)
+	p.Then(0)
+	build := p.Expect(4 * time.Minute)
+	build.Advance(0, "step 1")
+	pass(time.Minute)
+	build.Advance(0.25, "step 2")
+	require.Equal(t, "about 3 minutes left", p.estimate())
+	pass(time.Minute)
+	require.Equal(t, "about 3 minutes left", p.estimate())
+	pass(2 * time.Minute)
+	require.Equal(t, "slower than estimated", p.estimate())
+}

@@ -52,6 +52,7 @@ func Load(workingFolder string, env map[string]string, flags map[string]string) 
 		}
 		l.file(filepath.Base(file), content)
 	}
+	own := l.config.Name
 	l.variables(env)
 	for key, value := range flags {
 		l.set(key, value, flagOrigin)
@@ -64,6 +65,7 @@ func Load(workingFolder string, env map[string]string, flags map[string]string) 
 		slices.SortFunc(l.problems, func(a, b *problem.Problem) int { return strings.Compare(a.What, b.What) })
 		return nil, l.problems
 	}
+	l.config.nameAfterWorktree(own)
 	if err := l.config.complete(); err != nil {
 		return nil, err
 	}
@@ -250,10 +252,8 @@ func (l *loader) variables(env map[string]string) {
 
 // complete checks paths and fills in the source folder.
 func (c *Config) complete() error {
-	if c.Auto {
-		if err := c.readPorts(); err != nil {
-			return err
-		}
+	if err := c.readPorts(); err != nil {
+		return err
 	}
 	if err := folder(c.DataDir); err != nil {
 		return problem.New(problem.ConfigInvalid, "dataDir is %q and %s", c.DataDir, err)

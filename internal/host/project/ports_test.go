@@ -30,7 +30,7 @@ func TestWith_KeepsPortsForEachCluster(t *testing.T) {
 	require.Equal(t, first.Ports, again.Ports, "other commands find the databases")
 	require.Equal(t, first.HostPort("web"), again.HostPort("web"))
 	other := load("feature")
-	require.True(t, other.chosenPorts()[first.Ports.Postgres], "the first cluster does not run, so its port is free")
+	require.True(t, other.reserved(nil)[first.Ports.Postgres], "the first cluster does not run, so its port is free")
 	require.NotEqual(t, first.Ports.Postgres, other.Ports.Postgres)
 }
 

@@ -2,6 +2,7 @@ package snapshotstore
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	_ "embed"
 	"errors"
@@ -22,6 +23,8 @@ var copyScript = patroni.UnusedWAL + copySource
 // Copier copies folders whose files belong to the users of containers.
 type Copier struct {
 	Data datadir.Place
+	// Target is the place of the copy, if it is that of another project.
+	Target *datadir.Place
 	// Image has a shell and GNU's tools.
 	Image string
 	// Freeze stops the servers that write to a folder. Thaw continues them, and does nothing if they run.
@@ -40,7 +43,8 @@ type Copied struct {
 // Copy copies a folder as it is at one instant. The servers are frozen only for the end of the copy.
 func (c Copier) Copy(ctx context.Context, from, to string) (Copied, error) {
 	var result Copied
-	if err := c.Data.Mkdir(ctx, to); err != nil {
+	target := cmp.Or(c.Target, &c.Data)
+	if err := target.Mkdir(ctx, to); err != nil {
 		return result, err
 	}
 	container := fmt.Sprintf("pawskind-copy-%d", os.Getpid())
@@ -58,7 +62,7 @@ func (c Copier) Copy(ctx context.Context, from, to string) (Copied, error) {
 		err := c.Data.Engine.Stream(ctx, stdin, stdout,
 			"run", "--rm", "--interactive", "--name="+container, "--pull=never", "--network=none", "--user=0",
 			"--security-opt=label=disable", "--volume="+c.Data.Source(from)+":/data:ro",
-			"--volume="+c.Data.Source(to)+":/copy", "--entrypoint=bash", c.Image, "-c", copyScript, "copy", "/data", "/copy")
+			"--volume="+target.Source(to)+":/copy", "--entrypoint=bash", c.Image, "-c", copyScript, "copy", "/data", "/copy")
 		_, _ = stdin.Close(), stdout.Close()
 		ended <- err
 	}()

@@ -22,9 +22,13 @@ func (w *Workspace) CheckDatabasePorts(ctx context.Context, client *kube.Client)
 	if record == nil {
 		return problem.New(problem.ClusterNotCreated, "the cluster %s is incomplete", w.Config.Name).Do("Run pawskind up")
 	}
-	if ports := record.Unpublished(cluster.Config{Ports: DatabasePorts(w.Config)}); len(ports) > 0 {
-		return problem.New(problem.DatabaseUnreachable, "the cluster does not publish the database port %d", ports[0]).
-			Do("Restore the port in pawskind.yaml, or create the cluster again: pawskind up --yes")
+	c, _, err := w.Cluster(ctx)
+	if err != nil {
+		return err
+	}
+	if ports := cluster.Without(DatabasePorts(w.Config), append(c.Published(ctx).Ports, record.Ports...)); len(ports) > 0 {
+		return problem.New(problem.DatabaseUnreachable, "the cluster does not publish the database port %d", ports[0].Host).
+			Do("Run pawskind up")
 	}
 	return nil
 }

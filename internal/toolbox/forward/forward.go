@@ -3,6 +3,7 @@ package forward
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net"
 	"strings"
@@ -13,8 +14,8 @@ import (
 const dialTimeout = 10 * time.Second
 
 // Run listens on ports, and forwards their connections to other addresses until the context ends. An argument is
-// PORT=HOST:PORT, or a host name of this container. If another one gets that name, too, Run ends: clients would write
-// to either.
+// PORT=HOST:PORT, PORT/udp=HOST:PORT, or a host name of this container. If another one gets that name, too, Run ends:
+// clients would write to either. After a comma, an address can follow for networks without DNS.
 func Run(ctx context.Context, arguments []string) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
@@ -28,6 +29,15 @@ func Run(ctx context.Context, arguments []string) error {
 			listeners.Go(func() { stop(watch(ctx, argument)) })
 			continue
 		}
+		if port, isUDP := strings.CutSuffix(port, "/udp"); isUDP {
+			socket, err := new(net.ListenConfig).ListenPacket(ctx, "udp", ":"+port)
+			if err != nil {
+				return err
+			}
+			context.AfterFunc(ctx, func() { _ = socket.Close() })
+			listeners.Go(func() { stop(serveUDP(ctx, socket, target)) })
+			continue
+		}
 		listener, err := new(net.ListenConfig).Listen(ctx, "tcp", ":"+port)
 		if err != nil {
 			return err
@@ -39,6 +49,17 @@ func Run(ctx context.Context, arguments []string) error {
 	return context.Cause(ctx)
 }
 
+// dial connects to a target. Node ports have only IPv4.
+func dial(ctx context.Context, network, target string) (net.Conn, error) {
+	dialer := net.Dialer{Timeout: dialTimeout}
+	name, address, _ := strings.Cut(target, ",")
+	conn, err := dialer.DialContext(ctx, network, name)
+	if _, unknown := errors.AsType[*net.DNSError](err); unknown && address != "" {
+		return dialer.DialContext(ctx, network, address)
+	}
+	return conn, err
+}
+
 func serve(ctx context.Context, listener net.Listener, target string) error {
 	for {
 		client, err := listener.Accept()
@@ -47,8 +68,7 @@ func serve(ctx context.Context, listener net.Listener, target string) error {
 		}
 		go func() {
 			defer func() { _ = client.Close() }()
-			dialer := net.Dialer{Timeout: dialTimeout}
-			server, err := dialer.DialContext(ctx, "tcp", target)
+			server, err := dial(ctx, "tcp4", target)
 			if err != nil {
 				return // the client sees a closed connection, as from a server that ends
 			}

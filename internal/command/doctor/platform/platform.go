@@ -114,9 +114,8 @@ func judge(name, detail string, err error) Result {
 
 // preflightResults returns what the preflight of 'pawskind up' finds.
 func preflightResults(ctx context.Context, w *workspace.Workspace, e *engine.Engine) []Result {
-	running, _ := w.IsRunning(ctx) // then its own cluster has the ports
 	var results []Result
-	for _, f := range preflight.Judge(preflight.Gather(ctx, w.Config, e, nil, running)) {
+	for _, f := range preflight.Judge(preflight.Gather(ctx, w.Config, e, nil)) {
 		result := Result{"preflight", Noted, f.What}
 		if f.Severity == preflight.Error {
 			result.State = Failed

@@ -50,6 +50,7 @@ func Find(ctx context.Context, w *workspace.Workspace) ([]Item, error) {
 		{"images", f.images}, {"unfinished builds", f.builds}, {"images in nodes", f.nodes}, {"volumes", f.volumes},
 		{"pipeline runs", f.runs}, {"data", f.data}, {"cache", f.cache},
 		{"unfinished backups", f.leftovers}, {"data of deleted projects", f.abandoned},
+		{"environments without a folder", f.environments},
 	} {
 		found, err := part.find(ctx)
 		if err != nil {

@@ -126,14 +126,14 @@ func (f Finder) nodes(ctx context.Context) ([]Item, error) {
 		current = append(current, app.Image)
 	}
 	builder := images.Builder{Engine: f.engine}
-	count, bytes, err := builder.OutdatedSize(ctx, cluster.Names(nodes), f.Config.Name, current)
+	count, bytes, err := builder.OutdatedSize(ctx, cluster.Names(nodes), f.Config.Project, current)
 	if err != nil || count == 0 {
 		return nil, err
 	}
 	return []Item{{
 		Owner: "nodes", What: fmt.Sprintf("%d images of earlier versions of apps", count), Bytes: bytes, Removable: true,
 		remove: func(ctx context.Context) error {
-			return builder.RemoveOutdated(ctx, cluster.Names(nodes), f.Config.Name, current)
+			return builder.RemoveOutdated(ctx, cluster.Names(nodes), f.Config.Project, current)
 		},
 	}}, nil
 }

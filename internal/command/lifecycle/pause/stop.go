@@ -21,11 +21,16 @@ func Stop(ctx context.Context, w *workspace.Workspace, d progress.Display) (befo
 	if err != nil {
 		return "", 0, err
 	}
-	if before = cluster.StateOf(nodes); before == cluster.Absent || before == cluster.Stopped {
-		return before, 0, nil
-	}
+	before = cluster.StateOf(nodes)
+	idle := before == cluster.Absent || before == cluster.Stopped
 	if err := w.CheckOwner(ctx, c, nodes); err != nil {
+		if idle {
+			return before, 0, nil
+		}
 		return "", 0, err
+	}
+	if err := c.Unpublish(ctx); err != nil || idle { // after a reboot, only the nodes can be stopped
+		return before, 0, err
 	}
 	if err := composebridge.Leave(ctx, w); err != nil {
 		return "", 0, err

@@ -107,7 +107,7 @@ func (found Installed) Remove(ctx context.Context, e *engine.Engine, p *progress
 		}
 	}
 	cluster.DeleteStores(ctx, e, "")
-	_ = e.RemoveNetwork(ctx, "kind") // stays if another cluster uses it
+	cluster.RemoveNetwork(ctx, e)
 	var kept problem.List
 	for i, ref := range found.Images {
 		p.Show(50+40*i/len(found.Images), "Deleting the images")

@@ -34,6 +34,7 @@ func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) er
 	err = c.Delete(ctx)
 	if err == nil {
 		w.Config.ForgetPause()
+		w.Config.Known().Forget()
 		p.Show(60, "Deleting all data")
 		err = errors.Join(data.Delete(ctx, w.Config.ClusterData()), w.Config.Joining(nil).KeepJoined())
 	}
@@ -49,5 +50,5 @@ func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) er
 func Leftovers(ctx context.Context, e *engine.Engine, name string) {
 	_ = composebridge.Proxy{Engine: e, Cluster: name}.Remove(ctx)
 	cluster.DeleteStores(ctx, e, name)
-	_ = e.RemoveNetwork(ctx, "kind")
+	cluster.RemoveNetwork(ctx, e)
 }

@@ -42,23 +42,6 @@ nodes:
   - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
     hostPath: /home/me/project/.local/data/pawskind
     readOnly: true
-  extraPortMappings:
-  - containerPort: 31233
-    hostPort: 3000
-    listenAddress: 127.0.0.1
-    protocol: TCP
-  - containerPort: 31779
-    hostPort: 8080
-    listenAddress: 127.0.0.1
-    protocol: TCP
-  - containerPort: 30432
-    hostPort: 5432
-    listenAddress: 127.0.0.1
-    protocol: TCP
-  - containerPort: 30379
-    hostPort: 6379
-    listenAddress: 127.0.0.1
-    protocol: TCP
   image: kindest/node:v1
   role: control-plane
 - extraMounts:

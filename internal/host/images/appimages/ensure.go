@@ -105,7 +105,7 @@ func (b *Builder) imageOf(ctx context.Context, app project.App) (build.Image, er
 		}
 	}
 	if b.builder == nil {
-		b.builder = &build.Builder{Engine: b.Engine, Progress: b.Progress, Root: b.Config.Source, Project: b.Config.Name}
+		b.builder = &build.Builder{Engine: b.Engine, Progress: b.Progress, Root: b.Config.Source, Project: b.Config.Project}
 	}
 	image, err := b.builder.Ensure(ctx, app)
 	if err == nil && image.Way != "" {

@@ -2,6 +2,7 @@ package appimages
 
 import (
 	"context"
+	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/images"
@@ -21,6 +22,7 @@ func (a All) Trace(
 	if err != nil {
 		return nil, err
 	}
+	a.Then(30 * time.Second) // the apps restart
 	image, err := a.provide(ctx, images.Traces)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,115 @@
+package cluster
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"net"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// PortMapping publishes a node's port on the host.
+type PortMapping struct {
+	Host, Node int32
+	UDP        bool `json:",omitempty"`
+}
+
+func (p PortMapping) ofDatabase() bool { return p.Node == NodePortPostgres || p.Node == NodePortRedis }
+
+// Without returns the wanted ports that are not among the published ones. The node ports of apps can differ, because
+// the first release had other ones.
+func Without(wanted, published []PortMapping) []PortMapping {
+	return slices.DeleteFunc(slices.Clone(wanted), func(p PortMapping) bool {
+		return slices.ContainsFunc(published, func(q PortMapping) bool {
+			return p.Host == q.Host && p.UDP == q.UDP && (p.Node == q.Node || !p.ofDatabase() && !q.ofDatabase())
+		})
+	})
+}
+
+// Publisher returns the name of the container that publishes a cluster's ports. The ports of a container cannot change,
+// and this one is replaced in a second.
+func Publisher(cluster string) string { return cluster + "-host-ports" }
+
+// portsLabel of that container has its Publishing.
+const portsLabel = "pawskind.ports"
+
+// Publishing says which ports of the control plane are published, and how.
+type Publishing struct {
+	// Image is the toolbox, and Bind the address of the host.
+	Image, Bind string
+	Ports       []PortMapping
+	// Address is that of the control plane, for an engine whose networks can lack DNS.
+	Address string `json:",omitempty"`
+}
+
+// Published returns what is published now.
+func (c *Cluster) Published(ctx context.Context) (p Publishing) {
+	out, _ := c.engine.Output(ctx, "container", "inspect", "--format",
+		`{{if .State.Running}}{{index .Config.Labels "`+portsLabel+`"}}{{end}}`, Publisher(c.Name))
+	_ = json.Unmarshal(out, &p) // there need not be a container
+	return p
+}
+
+// Publish publishes these ports, and no others. Open connections end if that changes anything.
+func (c *Cluster) Publish(ctx context.Context, p Publishing) error {
+	if c.engine.Kind == "podman" {
+		out, err := c.engine.Output(ctx, "inspect", "--format", "{{.NetworkSettings.Networks.kind.IPAddress}}",
+			ControlPlane(c.Name))
+		if err != nil {
+			return err
+		}
+		p.Address = strings.TrimSpace(string(out))
+	}
+	if reflect.DeepEqual(p, c.Published(ctx)) {
+		return nil
+	}
+	if err := c.Unpublish(ctx); err != nil || len(p.Ports) == 0 {
+		return err
+	}
+	if err := c.engine.Run(ctx, p.arguments(c.Name)...); err != nil {
+		_ = c.Unpublish(context.WithoutCancel(ctx))
+		return problem.New(problem.PortInUse, "cannot publish the ports of the cluster %s", c.Name).Because(err)
+	}
+	return nil
+}
+
+// arguments returns those of the engine that start the publisher.
+func (p Publishing) arguments(cluster string) []string {
+	label, _ := json.Marshal(p) // it has only texts and numbers
+	run := []string{
+		"run", "--detach", "--name=" + Publisher(cluster), "--network=" + Network, "--restart=unless-stopped",
+		"--pull=never", "--read-only", "--cap-drop=ALL", "--label=" + portsLabel + "=" + string(label),
+	}
+	var targets []string
+	for _, m := range p.Ports {
+		port := strconv.Itoa(int(m.Node))
+		if m.UDP {
+			port += "/udp"
+		}
+		run = append(run, "--publish="+net.JoinHostPort(p.Bind, strconv.Itoa(int(m.Host)))+":"+port)
+		target := fmt.Sprintf("%s=%s:%d", port, ControlPlane(cluster), m.Node)
+		if p.Address != "" {
+			target += fmt.Sprintf(",%s:%d", p.Address, m.Node)
+		}
+		if !slices.Contains(targets, target) {
+			targets = append(targets, target)
+		}
+	}
+	return slices.Concat(run, []string{p.Image, "forward"}, targets)
+}
+
+// Unpublish frees the ports on the host.
+func (c *Cluster) Unpublish(ctx context.Context) error {
+	out, err := c.engine.Output(ctx, "ps", "--all", "--quiet",
+		"--filter", "label="+portsLabel, "--filter", "name=^"+Publisher(c.Name)+"$")
+	if err != nil || len(bytes.TrimSpace(out)) == 0 {
+		return err
+	}
+	return c.engine.Remove(ctx, Publisher(c.Name))
+}
