@@ -1,12 +1,16 @@
 package main
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
 	"os/exec"
 	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/command/list"
 )
 
 // idle measures the stack without load: memory by component, and CPU, memory and API writes of the
@@ -116,6 +120,16 @@ func (b *bench) writes() (float64, error) {
 
 // memory measures the memory of the node's processes, by component.
 func (b *bench) memory() error {
+	listed, _, err := b.timed("list", "-o", "json")
+	var all struct{ Environments []list.Environment }
+	if err = errors.Join(err, json.Unmarshal(listed, &all)); err != nil {
+		return err
+	}
+	for _, one := range all.Environments {
+		if one.Name == name && one.Folder == b.home {
+			b.results.add("memory at rest, as the engine reports it", "MiB", float64(one.MemoryBytes)/(1<<20))
+		}
+	}
 	for component, pattern := range map[string]string{
 		"etcd": "etcd --name=etcd-", "PostgreSQL and Patroni": "patroni|postgres", "Redis": "redis-server",
 		"Sentinel": "redis-sentinel", "backend": "java", "frontend": "node .*server.js|next-server",

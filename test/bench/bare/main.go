@@ -6,6 +6,8 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
+	"strings"
 	"time"
 
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
@@ -36,6 +38,10 @@ func run(name, image, kubeconfig string) error {
 	}
 	provider := cluster.NewProvider(cluster.ProviderWithDocker())
 	kubeadm, containerd := nodeimage.KindPatches(e)
+	// The yardstick stays the same, so it lacks the patches that came after release 9042965.
+	kubeadm = slices.DeleteFunc(kubeadm, func(patch string) bool {
+		return strings.Contains(patch, "encryptionAlgorithm") || strings.Contains(patch, "GOGC")
+	})
 	start := time.Now()
 	err = provider.Create(
 		name,

@@ -46,7 +46,7 @@ func KindPatches(e *engine.Engine) (kubeadmPatches, containerdPatches []string) 
 
 // KindPatches returns the patches for the given host.
 func (h Host) KindPatches() (kubeadmPatches, containerdPatches []string) {
-	kubeadmPatches = []string{controlPlanePatch, restartPatch, slowStartPatch}
+	kubeadmPatches = []string{controlPlanePatch, restartPatch, slowStartPatch, keysPatch, memoryPatch}
 	if h.CgroupV1 {
 		kubeadmPatches = append(kubeadmPatches, "kind: KubeletConfiguration\nfailCgroupV1: false\n")
 	}
@@ -93,4 +93,20 @@ scheduler:
   - {name: leader-elect, value: "false"}
   - {name: kube-api-qps, value: "500"}
   - {name: kube-api-burst, value: "1000"}
+`
+
+// keysPatch makes kubeadm generate ECDSA keys. It needs about 15, and RSA takes 0.2 s for each.
+const keysPatch = `kind: ClusterConfiguration
+apiVersion: kubeadm.k8s.io/v1beta4
+encryptionAlgorithm: ECDSA-P256
+`
+
+// memoryPatch lets the heaps of the control plane grow by half before a garbage collection, not to twice their size. In
+// contrast to a memory limit, that also suits a cluster with many objects.
+const memoryPatch = `kind: ClusterConfiguration
+apiVersion: kubeadm.k8s.io/v1beta4
+apiServer:
+  extraEnvs: [{name: GOGC, value: "50"}]
+controllerManager:
+  extraEnvs: [{name: GOGC, value: "50"}]
 `
