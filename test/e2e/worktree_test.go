@@ -147,6 +147,9 @@ func TestWorktrees_RunSideBySide(t *testing.T) {
 	require.Contains(t, fetch(t, 8087, "/"), "Welcome")
 	require.Equal(t, node, first.node())
 
+	first.run("stop")
+	first.run("resume") // it writes by the published ports
+
 	search.run("up", "--wait=false")
 	require.Equal(t, searchPorts, search.listed().Ports)
 	name := search.listed().Name

@@ -70,7 +70,12 @@ func Find(ctx context.Context, e *engine.Engine) ([]Environment, error) {
 // earlier release has started are not known.
 func addCluster(all []Environment, name, data string, nodes []cluster.Node) []Environment {
 	folder, usual := strings.CutSuffix(data, filepath.Join("/", project.LocalFolder, "data", name))
-	i := slices.IndexFunc(all, func(one Environment) bool { return one.Name == name && one.Data == data })
+	i := -1
+	for j, one := range all { // a project that was moved is known twice
+		if one.Name == name && one.Data == data && (i < 0 || !one.IsGone()) {
+			i = j
+		}
+	}
 	switch {
 	case i >= 0:
 		all[i].nodes = nodes

@@ -17,7 +17,7 @@ import (
 func (s *Start) avoidBusyPorts(ctx context.Context, facts *preflight.Facts) (err error) {
 	var busy []int
 	for _, p := range facts.Ports {
-		if p.InUse {
+		if p.InUse && (!s.stopped() || !s.cluster.NodeNeeds(ctx, p.Number)) {
 			busy = append(busy, p.Number)
 		}
 	}

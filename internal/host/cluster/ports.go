@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -49,11 +50,38 @@ type Publishing struct {
 }
 
 // Published returns what is published now.
-func (c *Cluster) Published(ctx context.Context) (p Publishing) {
+func (c *Cluster) Published(ctx context.Context) Publishing {
+	return c.publishing(ctx, ".State.Running")
+}
+
+// publishing returns the label of the publisher, if it exists and meets a condition.
+func (c *Cluster) publishing(ctx context.Context, condition string) (p Publishing) {
 	out, _ := c.engine.Output(ctx, "container", "inspect", "--format",
-		`{{if .State.Running}}{{index .Config.Labels "`+portsLabel+`"}}{{end}}`, Publisher(c.Name))
+		`{{if `+condition+`}}{{index .Config.Labels "`+portsLabel+`"}}{{end}}`, Publisher(c.Name))
 	_ = json.Unmarshal(out, &p) // there need not be a container
 	return p
+}
+
+// Republish publishes the ports of the last start again, after the nodes were stopped.
+func (c *Cluster) Republish(ctx context.Context) error {
+	if p := c.publishing(ctx, "true"); len(p.Ports) > 0 {
+		return c.Publish(ctx, p)
+	}
+	return nil
+}
+
+// StopPublishing frees the ports on the host until Publish or Republish.
+func (c *Cluster) StopPublishing(ctx context.Context) error {
+	if len(c.Published(ctx).Ports) == 0 {
+		return nil
+	}
+	return c.engine.Run(ctx, "stop", "--time", "1", Publisher(c.Name))
+}
+
+// NodeNeeds reports whether the control plane publishes a host port itself, and so cannot start without it.
+func (c *Cluster) NodeNeeds(ctx context.Context, port int) bool {
+	out, _ := c.engine.Output(ctx, "inspect", "--format", "{{json .HostConfig.PortBindings}}", ControlPlane(c.Name))
+	return bytes.Contains(out, fmt.Appendf(nil, `"HostPort":"%d"`, port))
 }
 
 // Publish publishes these ports, and no others. Open connections end if that changes anything.
@@ -104,7 +132,7 @@ func (p Publishing) arguments(cluster string) []string {
 	return slices.Concat(run, []string{p.Image, "forward"}, targets)
 }
 
-// Unpublish frees the ports on the host.
+// Unpublish removes the publisher.
 func (c *Cluster) Unpublish(ctx context.Context) error {
 	out, err := c.engine.Output(ctx, "ps", "--all", "--quiet",
 		"--filter", "label="+portsLabel, "--filter", "name=^"+Publisher(c.Name)+"$")
@@ -112,4 +140,13 @@ func (c *Cluster) Unpublish(ctx context.Context) error {
 		return err
 	}
 	return c.engine.Remove(ctx, Publisher(c.Name))
+}
+
+// WithPublisher returns the clusters that have a publisher. It outlives nodes that another tool has deleted.
+func WithPublisher(ctx context.Context, e *engine.Engine) (names []string) {
+	out, _ := e.Output(ctx, "ps", "--all", "--filter", "label="+portsLabel, "--format", "{{.Names}}")
+	for _, container := range strings.Fields(string(out)) {
+		names = append(names, strings.TrimSuffix(container, Publisher("")))
+	}
+	return names
 }

@@ -127,7 +127,7 @@ func find(folder, explicit string) (string, error) {
 			return "", problem.New(problem.ConfigInvalid, "cannot read %s", file).Because(err)
 		}
 		parent := filepath.Dir(folder)
-		if parent == folder {
+		if parent == folder || isNestedWorktree(folder) { // the file above is that of another environment
 			return "", nil
 		}
 		folder = parent

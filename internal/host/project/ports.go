@@ -45,7 +45,7 @@ func (c *Config) readPorts() error {
 
 // KeepPorts makes later commands use the chosen ports.
 func (c *Config) KeepPorts() error {
-	if len(c.chosen) == 0 {
+	if len(c.chosen) == 0 && c.Worktree == nil {
 		return nil
 	}
 	content, err := json.MarshalIndent(c.chosen, "", "  ")

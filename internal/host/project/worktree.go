@@ -65,12 +65,30 @@ func (c *Config) nameAfterWorktree(own string) {
 		return
 	}
 	name := w.clusterName(own)
-	hasRun := confined.Exists(c.ClusterData()) && confined.Exists(c.CAFile()) && !confined.Exists(c.DataDir, name)
-	if c.Name != name && (c.Named() || hasRun) {
+	if c.Name != name && (c.Named() || c.hasRunInsteadOf(name)) {
 		return
 	}
 	if !c.Named() {
 		c.origins["name"] = "git worktree " + w.ID
 	}
 	c.Name, c.Project, c.Worktree = name, own, w
+}
+
+// hasRunInsteadOf reports whether a worktree has data under the project's name, and has never started under its own.
+// Data outside of its folder can be that of the main worktree.
+func (c *Config) hasRunInsteadOf(own string) bool {
+	if confined.Exists(filepath.Dir(c.portsFile()), own+".json") { // it outlives a reset
+		return false
+	}
+	hasData := confined.Exists(c.ClusterData()) || confined.Exists(c.Snapshots(), c.Name)
+	return hasData && (Within(c.Root, c.DataDir) || confined.Exists(c.CAFile()))
+}
+
+// isNestedWorktree reports whether a folder is the top of a linked worktree inside the main one.
+func isNestedWorktree(folder string) bool {
+	if !confined.Exists(folder, ".git") {
+		return false
+	}
+	w := findWorktree(folder)
+	return w != nil && w.First != "" && Within(Resolve(w.First), Resolve(folder))
 }

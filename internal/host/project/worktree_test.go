@@ -71,9 +71,20 @@ func TestLoad_KeepsTheNameUnderWhichAWorktreeHasRun(t *testing.T) {
 	_, linked := repository(t, "", "cart")
 	c := started(t, linked[0], map[string]string{"name": "shop"})
 	require.NoError(t, os.MkdirAll(c.ClusterData(), 0o755))
-	require.NoError(t, os.WriteFile(c.CAFile(), nil, 0o644))
 	c = started(t, linked[0], nil)
 	require.Equal(t, []any{"shop", 5432}, []any{c.Name, c.Ports.Postgres})
+}
+
+func TestLoad_NeverGivesAWorktreeTheDataOfTheMainOne(t *testing.T) {
+	shared := t.TempDir()
+	first, linked := repository(t, "dataDir: "+shared+"\n", "cart", "shop/.trees/old")
+	require.NoError(t, os.MkdirAll(started(t, first, nil).ClusterData(), 0o755))
+	require.NoError(t, os.WriteFile(started(t, linked[0], nil).CAFile(), nil, 0o644))
+	require.Equal(t, "shop-cart", started(t, linked[0], nil).Name, "after a reset, it has no data")
+
+	above := filepath.Join(filepath.Dir(first), File)
+	require.NoError(t, os.Rename(filepath.Join(linked[1], File), above))
+	require.Empty(t, started(t, linked[1], nil).File, "its branch has no file")
 }
 
 func TestAvoiding_MovesOnlyPortsThatNobodyAskedFor(t *testing.T) {

@@ -60,7 +60,10 @@ func (n Nodes) RestartOne(ctx context.Context, only string) error {
 	if nodes, err = c.Nodes(ctx); err != nil {
 		return err
 	}
-	return c.Start(ctx, nodes)
+	if err := c.Start(ctx, nodes); err != nil {
+		return err
+	}
+	return c.Republish(ctx) // the node can have another address
 }
 
 // Exec runs a command in a pod with the node's kubectl.

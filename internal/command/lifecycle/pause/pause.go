@@ -53,7 +53,7 @@ func thaw(ctx context.Context, w *workspace.Workspace) error {
 		return err
 	}
 	w.Config.ForgetPause()
-	return nil
+	return c.Republish(ctx)
 }
 
 func missing(w *workspace.Workspace) error {

@@ -42,6 +42,11 @@ func Find(ctx context.Context, e *engine.Engine) (Installed, error) {
 			r.Clusters = append(r.Clusters, name)
 		}
 	}
+	for _, name := range cluster.WithPublisher(ctx, e) {
+		if nodes, err := cluster.New(e, name, cluster.Logger{}).Nodes(ctx); err == nil && len(nodes) == 0 {
+			r.Clusters = append(r.Clusters, name)
+		}
+	}
 	list, err := e.Output(ctx, "images", "--format", "{{.Repository}}:{{.Tag}}")
 	if err != nil {
 		return r, problem.New(problem.General, "cannot list the images").Because(err)

@@ -49,6 +49,7 @@ func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) er
 // its nodes, and the network. All kind clusters share it, so it is removed only if no other one uses it.
 func Leftovers(ctx context.Context, e *engine.Engine, name string) {
 	_ = composebridge.Proxy{Engine: e, Cluster: name}.Remove(ctx)
+	_ = cluster.New(e, name, cluster.Logger{}).Unpublish(ctx)
 	cluster.DeleteStores(ctx, e, name)
 	cluster.RemoveNetwork(ctx, e)
 }
