@@ -60,11 +60,11 @@ func TestInterruptedStart(t *testing.T) {
 			go func() { ended <- c.Wait() }()
 			select {
 			case <-output.seen:
-			case <-ended: // the test fails in any case
+			case <-ended: //nolint:errcheck // the test fails in any case
 				t.Fatalf("'up' ended before it printed %q:\n%s", moment, output)
 			}
 			require.NoError(t, c.Process.Signal(syscall.SIGINT))
-			<-ended // the exit status is checked below
+			<-ended //nolint:errcheck // the exit status is checked below
 			require.Equal(t, 130, c.ProcessState.ExitCode(), output.String())
 			require.Contains(t, output.String(), "ERR_CLI_004")
 		})

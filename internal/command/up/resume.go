@@ -69,7 +69,7 @@ func (s *Start) connect(ctx context.Context) (string, error) {
 	if reason, err := s.checkMount(ctx); reason != "" || err != nil {
 		return reason, err
 	}
-	if reason, err := s.outgrown(ctx, *record, wanted); reason != "" || err != nil {
+	if reason, err := s.outgrown(*record, wanted); reason != "" || err != nil {
 		return reason, err
 	}
 	s.nodePorts = record.Ports
@@ -98,7 +98,7 @@ func (s *Start) unresponsive(ctx context.Context, cause error) (string, error) {
 
 // outgrown returns why the cluster has to be created again for the present services, if the user agrees. Objects that
 // the user has put into it would be lost, so without an answer it stays.
-func (s *Start) outgrown(ctx context.Context, record cluster.Record, wanted cluster.Config) (string, error) {
+func (s *Start) outgrown(record cluster.Record, wanted cluster.Config) (string, error) {
 	if folder := record.Unmounted(cluster.Config{Mounts: render.Mounted(s.env, wanted.Mounts)}); folder != "" {
 		reason := "does not see the folder " + folder
 		s.Clear()

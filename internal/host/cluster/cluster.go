@@ -178,7 +178,7 @@ func (c *Cluster) awaitNodes(ctx context.Context, done <-chan error, want int) {
 			return
 		}
 		select {
-		case <-done: // no more nodes are created, with or without an error
+		case <-done: //nolint:errcheck // no more nodes are created, with or without an error
 			return
 		case <-ctx.Done():
 			return

@@ -26,9 +26,9 @@ func TestKindPatches(t *testing.T) {
 		host                Host
 		kubeadm, containerd int
 	}{
-		"an ordinary machine":      {Host{}, 3, 0},
-		"cgroup v1":                {Host{CgroupV1: true}, 4, 0},
-		"without CAP_SYS_RESOURCE": {Host{NoSysResource: true}, 3, 1},
+		"an ordinary machine":      {Host{}, 5, 0},
+		"cgroup v1":                {Host{CgroupV1: true}, 6, 0},
+		"without CAP_SYS_RESOURCE": {Host{NoSysResource: true}, 5, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			kubeadm, containerd := c.host.KindPatches()
