@@ -190,7 +190,7 @@ func TestOutgrown_NeedsTheFolderOnlyIfAServiceMountsIt(t *testing.T) {
 		env, err := w.Desired()
 		require.NoError(t, err)
 		s := New(w, env, refusing{}, Options{})
-		_, err = s.outgrown(t.Context(), cluster.Record{}, cluster.Config{Mounts: render.HostFolders(w.Config)})
+		_, err = s.outgrown(cluster.Record{}, cluster.Config{Mounts: render.HostFolders(w.Config)})
 		require.Equal(t, needed == 1, err != nil, keys)
 	}
 }
