@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/test/apps"
 	"github.com/paws360/pawskind/test/rights"
 )
@@ -88,6 +89,11 @@ func run(m *testing.M) (int, error) {
 		return code, nil
 	}
 	cleanUp()
+	for _, known := range project.AllKnown() {
+		if project.Within(home, known.Folder) {
+			known.Forget()
+		}
+	}
 	return code, os.RemoveAll(home)
 }
 
