@@ -37,7 +37,10 @@ func (a *App) List(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	p := a.Progress()
+	p.Show(50, "Measuring the memory")
 	list.AddMemory(ctx, e, all)
+	p.Finish()
 	return a.Show(ListResult{all}, func(out io.Writer) { printEnvironments(out, all) })
 }
 

@@ -82,7 +82,7 @@ func (c *Cluster) Sees(ctx context.Context, name string) (bool, error) {
 	return strings.TrimSpace(string(out)) == "yes", err
 }
 
-// MakeFolders creates missing folders in the control plane. They are writable for all, like those of install.Folders.
+// MakeFolders creates missing folders in the control plane. They are writable for all, like those of render.Folders.
 func (c *Cluster) MakeFolders(ctx context.Context, folders []string) error {
 	const script = `for folder; do [ -d "$folder" ] || mkdir -p -m 0777 "$folder" || exit; done`
 	command := []string{"exec", ControlPlane(c.Name), "sh", "-c", script, "sh"}

@@ -165,6 +165,8 @@ func (c *Config) choosePorts() (err error) {
 		from := *number + 1
 		if own {
 			from = firstBlock + 100*int(crc32.ChecksumIEEE([]byte(c.Name))%blocks)
+		} else {
+			name += " moved" // the choice of an earlier start with ports: auto does not count
 		}
 		*number = cmp.Or(c.chosen[name], *number)
 		if own && c.chosen[name] == 0 || slices.Contains(c.busy, *number) {

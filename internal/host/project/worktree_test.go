@@ -104,3 +104,9 @@ func TestIsGone(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(k.Folder, LocalFolder, "secrets.env"), nil, 0o600))
 	require.False(t, k.IsGone())
 }
+
+func TestLoad_GivesTheUsualPortsAfterPortsAuto(t *testing.T) {
+	root, _ := repository(t, "")
+	require.NotEqual(t, 5432, started(t, root, map[string]string{"ports": "auto"}).Ports.Postgres)
+	require.Equal(t, 5432, started(t, root, nil).Ports.Postgres)
+}

@@ -29,7 +29,7 @@ func Stop(ctx context.Context, w *workspace.Workspace, d progress.Display) (befo
 		}
 		return "", 0, err
 	}
-	if err := c.StopPublishing(ctx); err != nil || idle { // after a reboot, only the nodes can be stopped
+	if err := c.StopPublishing(ctx); err != nil || idle { // the publisher can run while the nodes do not
 		return before, 0, err
 	}
 	if err := composebridge.Leave(ctx, w); err != nil {
