@@ -45,7 +45,7 @@ var providers = map[string]Plan{
 	}},
 	"cloudsql": {Databases: []string{naming.Postgres}, Outages: map[Kind]time.Duration{Reset: time.Minute}},
 	"elasticache": {Databases: []string{naming.Redis}, Outages: map[Kind]time.Duration{
-		Reset: 5 * time.Second, ReadOnly: 5 * time.Second, MovedName: 0, Silence: 5 * time.Second,
+		Reset: redisOutage, ReadOnly: 5 * time.Second, MovedName: 0, Silence: 5 * time.Second,
 	}},
 	"patroni": {Databases: []string{naming.Postgres}, Outages: map[Kind]time.Duration{
 		Reset: 30 * time.Second, Silence: 30 * time.Second, Lag: 2 * time.Second,
@@ -97,6 +97,10 @@ func New(c Choice) (Plan, error) {
 // MaxAimed is the most writes of an app to one database that faults are aimed at.
 const MaxAimed = 20
 
+// redisOutage is long enough for clients to give up, and for their watchdogs to fire. PostgreSQL is away that long when
+// its leader is killed, but the Sentinels here are faster than those of production.
+const redisOutage = 15 * time.Second
+
 // Broad returns the faults of one kind that meet all connections to a database.
 func (p Plan) Broad(kind Kind, database string) (list []Case) {
 	outage, chosen := p.Outages[kind]
@@ -105,6 +109,9 @@ func (p Plan) Broad(kind Kind, database string) (list []Case) {
 	}
 	if kind == Reset {
 		list = append(list, Case{Kind: kind, Database: database, Idle: true})
+	}
+	if kind == Reset && database == naming.Redis {
+		outage = max(outage, redisOutage)
 	}
 	return append(list, Case{Kind: kind, Database: database, Outage: outage, Idle: kind == IdleSpell})
 }

@@ -32,6 +32,12 @@ func TestNew_GivesEachProviderRealFailovers(t *testing.T) {
 	require.NoError(t, err, "its nodes can be lost, too")
 }
 
+func TestBroad_KeepsRedisAwayUntilClientsGiveUp(t *testing.T) {
+	p, err := New(Choice{})
+	require.NoError(t, err)
+	require.Equal(t, []string{"Redis reset while idle 0s", "Redis reset 15s"}, titles(p.Broad(Reset, "redis")))
+}
+
 func TestAimed_FallsWithinTransactionsAndOnPops(t *testing.T) {
 	p, err := New(Choice{})
 	require.NoError(t, err)
