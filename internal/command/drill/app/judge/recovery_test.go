@@ -113,6 +113,11 @@ func TestJudge_TellsAMissingTimeoutFromAPoolOfDeadConnections(t *testing.T) {
 	require.Contains(t, Judge(b, r).Findings["api"][0].Why, "no timeout has closed")
 	r.After[0].Uses = uses{api: waiting.with(func(u *Use) { u.Sessions[0].Port = 2 }), worker: working}
 	require.Contains(t, Judge(b, r).Findings["api"][0].Why, "one dead connection after the other")
+	r.After[0].Uses = uses{api: waiting.with(func(u *Use) {
+		u.Sessions[0].Port, u.Sessions[0].Duties = 2, []string{"BZPOPMIN jobs"}
+	}), worker: working}
+	require.Contains(t, Judge(b, r).Findings["api"][0].Why, "no timeout has closed", "only its blocking read has one")
+
 }
 
 func TestJudge_DoesNotBlameSlowRequestsThatFailNowAndThen(t *testing.T) {

@@ -128,7 +128,8 @@ func (t *trial) followsATimeout(u User, s Session) bool {
 	for _, sample := range slices.Concat(t.During, t.After) {
 		var waiting []uint16
 		for _, other := range sample.Uses[u].Sessions {
-			if other.State == tap.Silent && other.Waiting && other.Process == s.Process {
+			if other.State == tap.Silent && other.Waiting && other.Process == s.Process &&
+				(len(other.Duties) == 0 || other.Port == s.Port) { // a blocking read has a timeout of its own
 				waiting = append(waiting, other.Port)
 			}
 		}

@@ -216,5 +216,5 @@ func (t *trial) whySession(u User) string {
 	if len(lost) == 0 {
 		return "its new connection lacks something that it had set up on the old one"
 	}
-	return fmt.Sprintf("it sent %s on its old connection, but not on the new one", strings.Join(lost, " and "))
+	return fmt.Sprintf("it sent %s on its old connection, but not on the new one", result.List(lost))
 }

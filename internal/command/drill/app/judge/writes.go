@@ -125,7 +125,7 @@ func (t *trial) reportMarks(b batch) {
 		f.Why = "their commit was confirmed before a standby had it: synchronous_commit is off, or the wait was cancelled"
 	case result.FailedJob:
 		f.Why = "the worker got their jobs, " + choose(b.stop.Database == t.Case.Database, b.stop.Name, "these") +
-			" failed, and nothing tries them again"
+			" was not committed, and nothing tries them again"
 		if b.other.Name != "" {
 			f.Why += ". They stay in the " + b.other.String()
 		}
