@@ -6,4 +6,6 @@ report: >-
 trigger: >-
   PostgreSQL is unreachable at the moment when the workers want to release their running jobs.
 worker: ["node", "app.js", "worker"]
-finds: not-recovered worker-ended
+# The drill misses the reported defect, because a fault ends only the one or two of eight workers that are busy.
+# The app fails for the job that one of them leaves locked.
+finds: stuck locked-job
