@@ -169,9 +169,10 @@ func (r *Rig) Manifests(string) map[string]string { return nil }
 // Change implements runner.Stage. The services share their code, so a diff changes both.
 func (r *Rig) Change(ctx context.Context, app string, change advice.Change) error {
 	how, services := launch{r.image, r.app.Variables("shop", 0)}, []string{app}
-	if change.Variable != "" {
-		how.variables[change.Variable] += change.Suffix
-	} else {
+	for _, suffix := range change.Suffixes {
+		how.variables[suffix.Name] += suffix.Value
+	}
+	if len(change.Suffixes) == 0 {
 		services = r.Services()
 	}
 	if change.Code != "" {

@@ -129,7 +129,21 @@ func TestURLs_PutThatOfTheConnectionFirst(t *testing.T) {
 		{"ANALYTICS_URL", "postgres://db/other"}, {"DATABASE_REPLICA_URL", "postgres://replica/shop"},
 		{"DATABASE_URL", "postgresql+psycopg://db/shop?connect_timeout=9"}, {"REDIS_URL", "redis://cache"}, {"DB_HOST", "db"},
 	}
-	require.Equal(t, []Variable{variables[2], variables[1], variables[0]}, URLs(variables, "postgres", "shop"))
-	require.Equal(t, "add &keepalives=1 to DATABASE_URL", Applied(variables[2], "connect_timeout=3&keepalives=1").String())
-	require.Equal(t, "DB_HOST", Setting(variables[3:], "postgres", "shop", []string{"db"}))
+	require.Equal(t, [][]Variable{{variables[2]}, {variables[1]}, {variables[2], variables[0]}},
+		URLs(variables, "postgres", "shop"))
+	require.Equal(t, variables[4:], Settings(variables[3:], "postgres", "shop", []string{"db"}))
+}
+
+// Kinto has a pool for each of these, and a timeout in only one of them cures nothing.
+func TestApplied_ChangesAllURLsThatNothingTellsApart(t *testing.T) {
+	variables := []Variable{
+		{"PERMISSION_URL", "postgres://db/shop"}, {"STORAGE_URL", "postgres://db/shop"},
+		{"CACHE_URL", "postgres://db/shop?a=9"}, {"DONE_URL", "postgres://db/shop?a=9&b=9"},
+		{"MIGRATION_URL", "postgres://db/shop"},
+	}
+	text, where := Applied(URLs(variables, "postgres", "shop")[0], "a=1&b=2").Describe(func(variable string) string {
+		return map[string]string{"PERMISSION_URL": ".env:1", "CACHE_URL": ".env:3"}[variable]
+	})
+	require.Equal(t, "add ?a=1&b=2 to PERMISSION_URL (.env:1), STORAGE_URL and &b=2 to CACHE_URL", text)
+	require.Equal(t, ".env:3", where)
 }

@@ -6,14 +6,18 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
 // Variable is one of an app's variables.
 type Variable struct{ Name, Value string }
 
-// Change is an offer as it applies to one app: a suffix for a variable, or a diff.
-type Change struct{ Variable, Suffix, Code string }
+// Change is an offer as it applies to one app: what to append to some variables, or a diff.
+type Change struct {
+	Suffixes []Variable
+	Code     string
+}
 
 var (
 	schemes = map[string]*regexp.Regexp{
@@ -23,55 +27,78 @@ var (
 	secondary = regexp.MustCompile(`(?i)replica|read|slave|standby|test|shadow|direct|migrat|broker|result`)
 )
 
-// URLs returns the variables with a URL of the database, the likeliest one for a connection first: that with its
-// database, which is for no special purpose.
-func URLs(variables []Variable, database, space string) []Variable {
-	rank := func(v Variable) (n int) {
+// URLs returns the sets of variables that can hold the URL of a connection, the likeliest one first. Nothing tells the
+// variables of a set apart, so they are changed together. An app can have a pool for each.
+func URLs(variables []Variable, database, space string) (sets [][]Variable) {
+	const special, elsewhere = 1, 2
+	var ranks [special + elsewhere + 1][]Variable
+	for _, v := range variables {
 		address, _, _ := strings.Cut(v.Value, "?")
-		if _, path, _ := strings.Cut(schemes[database].ReplaceAllString(address, ""), "/"); cmp.Or(path, "0") != space {
-			n += 2
+		_, path, _ := strings.Cut(schemes[database].ReplaceAllString(address, ""), "/")
+		rank := 0
+		if cmp.Or(path, "0") != space {
+			rank += elsewhere
 		}
 		if secondary.MatchString(v.Name) {
-			n++
+			rank += special
 		}
-		return n
+		if schemes[database].MatchString(v.Value) {
+			ranks[rank] = append(ranks[rank], v)
+		}
 	}
-	urls := slices.DeleteFunc(slices.Clone(variables), func(v Variable) bool {
-		return !schemes[database].MatchString(v.Value)
-	})
-	slices.SortStableFunc(urls, func(a, b Variable) int { return rank(a) - rank(b) })
-	return urls
+	if len(ranks[elsewhere]) > 0 { // a fault meets the pools of all databases on a server
+		ranks[elsewhere] = slices.Concat(ranks[0], ranks[elsewhere])
+	}
+	return slices.DeleteFunc(ranks[:], func(set []Variable) bool { return len(set) == 0 })
 }
 
-// Setting returns the name of the variable that leads an app to a database with these host names, or nothing.
-func Setting(variables []Variable, database, space string, hosts []string) string {
-	for _, v := range URLs(variables, database, space) {
-		return v.Name
+// Settings returns the variables that can lead an app to a database with these host names.
+func Settings(variables []Variable, database, space string, hosts []string) []Variable {
+	for _, set := range URLs(variables, database, space) {
+		return set
 	}
 	for _, v := range variables {
 		for _, word := range strings.FieldsFunc(v.Value, func(r rune) bool { return strings.ContainsRune(" :=;,", r) }) {
 			if slices.Contains(hosts, word) && strings.Contains(strings.ToLower(v.Name+v.Value), "host") {
-				return v.Name
+				return []Variable{v}
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
-// Applied returns the change that adds parameters to a variable. Those that it has are left as they are, so the suffix
-// can be empty.
-func Applied(v Variable, parameters string) Change {
-	_, query, hasQuery := strings.Cut(v.Value, "?")
-	added := slices.DeleteFunc(strings.Split(parameters, "&"), func(parameter string) bool {
-		name, _, _ := strings.Cut(parameter, "=")
-		return strings.Contains("&"+query, "&"+name+"=")
-	})
-	c := Change{Variable: v.Name}
-	if len(added) > 0 {
-		c.Suffix = map[bool]string{true: "&", false: "?"}[hasQuery] + strings.Join(added, "&")
+// Applied returns the change that adds parameters to some variables. Those that one has are left as they are, so the
+// change can be empty.
+func Applied(variables []Variable, parameters string) (c Change) {
+	for _, v := range variables {
+		_, query, hasQuery := strings.Cut(v.Value, "?")
+		added := slices.DeleteFunc(strings.Split(parameters, "&"), func(parameter string) bool {
+			name, _, _ := strings.Cut(parameter, "=")
+			return strings.Contains("&"+query, "&"+name+"=")
+		})
+		if len(added) > 0 {
+			suffix := map[bool]string{true: "&", false: "?"}[hasQuery] + strings.Join(added, "&")
+			c.Suffixes = append(c.Suffixes, Variable{v.Name, suffix})
+		}
 	}
 	return c
 }
 
-// String says what to do.
-func (c Change) String() string { return "add " + c.Suffix + " to " + c.Variable }
+// Equal reports whether two changes are the same.
+func (c Change) Equal(other Change) bool {
+	return c.Code == other.Code && slices.Equal(c.Suffixes, other.Suffixes)
+}
+
+// Describe says what to add to which variables. It also returns the line of the last one, which is not in the text.
+func (c Change) Describe(line func(variable string) string) (text, where string) {
+	var parts []string
+	for i, v := range c.Suffixes {
+		if where != "" {
+			parts[i-1] += " (" + where + ")"
+		}
+		if parts, where = append(parts, v.Name), line(v.Name); i == 0 || v.Value != c.Suffixes[i-1].Value {
+			parts[i] = v.Value + " to " + v.Name
+		}
+	}
+	return "add " + result.List(parts), where
+}

@@ -107,7 +107,7 @@ func (s *Stage) Change(ctx context.Context, app string, change advice.Change) er
 		return err
 	}
 	at := slices.IndexFunc(s.Env.Spec.Apps, named)
-	wanted := withSuffix(s.Env.Spec.Apps[at].Env, change)
+	wanted := withSuffixes(s.Env.Spec.Apps[at].Env, change)
 	if i := slices.IndexFunc(now.Spec.Apps, named); i >= 0 && equality.Semantic.DeepEqual(now.Spec.Apps[i].Env, wanted) {
 		return nil
 	}
@@ -118,22 +118,20 @@ func (s *Stage) Change(ctx context.Context, app string, change advice.Change) er
 	return s.end(ctx, []string{app}, old) // they would run on during their grace period
 }
 
-// withSuffix returns the variables of a spec with a change. It refers to a secret value, and does not show it.
-func withSuffix(variables []corev1.EnvVar, change advice.Change) []corev1.EnvVar {
+// withSuffixes returns the variables of a spec with a change. It refers to a secret value, and does not show it.
+func withSuffixes(variables []corev1.EnvVar, change advice.Change) []corev1.EnvVar {
 	variables = slices.Clone(variables)
-	at := slices.IndexFunc(variables, func(v corev1.EnvVar) bool { return v.Name == change.Variable })
-	switch {
-	case change.Variable == "":
-	case at < 0: // the Secret of a Compose service has it
-		variables = append(variables, corev1.EnvVar{
-			Name: change.Variable, Value: "$(" + change.Variable + ")" + change.Suffix,
-		})
-	case variables[at].ValueFrom != nil:
-		variables[at].Name = "PAWSKIND_ORIGINAL"
-		variables = slices.Insert(variables, at+1,
-			corev1.EnvVar{Name: change.Variable, Value: "$(PAWSKIND_ORIGINAL)" + change.Suffix})
-	default:
-		variables[at].Value += change.Suffix
+	for _, suffix := range change.Suffixes {
+		name, original := suffix.Name, "PAWSKIND_ORIGINAL_"+suffix.Name
+		switch at := slices.IndexFunc(variables, func(v corev1.EnvVar) bool { return v.Name == name }); {
+		case at < 0: // the Secret of a Compose service has it
+			variables = append(variables, corev1.EnvVar{Name: name, Value: "$(" + name + ")" + suffix.Value})
+		case variables[at].ValueFrom != nil:
+			variables[at].Name = original
+			variables = slices.Insert(variables, at+1, corev1.EnvVar{Name: name, Value: "$(" + original + ")" + suffix.Value})
+		default:
+			variables[at].Value += suffix.Value
+		}
 	}
 	return variables
 }

@@ -10,19 +10,20 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/advice"
 )
 
-func TestWithSuffix_ChangesOneVariableAndShowsNoSecret(t *testing.T) {
+func TestWithSuffixes_ChangesOneVariableAndShowsNoSecret(t *testing.T) {
 	secret := &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{Key: "api.SECRET_URL"}}
 	plain := corev1.EnvVar{Name: "PLAIN_URL", Value: "postgres://db"}
 	hidden := corev1.EnvVar{Name: "SECRET_URL", ValueFrom: secret}
 	for variable, want := range map[string][]corev1.EnvVar{
-		"":            {plain, hidden},
 		"PLAIN_URL":   {{Name: "PLAIN_URL", Value: "postgres://db?a=1"}, hidden},
 		"COMPOSE_URL": {plain, hidden, {Name: "COMPOSE_URL", Value: "$(COMPOSE_URL)?a=1"}},
 		"SECRET_URL": {
-			plain, {Name: "PAWSKIND_ORIGINAL", ValueFrom: secret}, {Name: "SECRET_URL", Value: "$(PAWSKIND_ORIGINAL)?a=1"},
+			plain, {Name: "PAWSKIND_ORIGINAL_SECRET_URL", ValueFrom: secret},
+			{Name: "SECRET_URL", Value: "$(PAWSKIND_ORIGINAL_SECRET_URL)?a=1"},
 		},
 	} {
-		require.Equal(t, want, withSuffix([]corev1.EnvVar{plain, hidden}, advice.Change{Variable: variable, Suffix: "?a=1"}))
+		change := advice.Change{Suffixes: []advice.Variable{{Name: variable, Value: "?a=1"}}}
+		require.Equal(t, want, withSuffixes([]corev1.EnvVar{plain, hidden}, change))
 	}
 }
 

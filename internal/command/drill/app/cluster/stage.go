@@ -17,6 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
+	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/command/drill/app/runner"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -122,7 +123,7 @@ func (s *Stage) Describe() runner.Layout {
 	}
 	if c := s.compose; c != nil && len(c.services()) > 1 {
 		l.Untested = append(l.Untested,
-			strings.Join(c.services(), " and ")+" one by one: their connections come from one address")
+			result.List(c.services())+" one by one: their connections come from one address")
 	}
 	return l
 }

@@ -157,7 +157,7 @@ func (r *Result) skipTrials(a *App) {
 		kinds[key] = append(kinds[key], string(t.Kind))
 	}
 	for _, key := range reasons {
-		r.Skip("%s, %s of %s", a.Name, strings.Join(kinds[key], " and "), key)
+		r.Skip("%s under %s of %s", a.Name, List(kinds[key]), key)
 	}
 }
 
@@ -222,6 +222,15 @@ func (a *App) Summary() string {
 	return text
 }
 
+// List joins words as "a, b and c".
+func List(words []string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}
+
 func plural(count int, noun string) string {
 	if count == 1 {
 		return "1 " + noun
@@ -241,7 +250,7 @@ func (r *Result) Problem() error {
 	case Passed:
 		return nil
 	case Failed:
-		return problem.New(problem.DrillVerdict, "%s did not survive the failovers", strings.Join(failed, " and ")).
+		return problem.New(problem.DrillVerdict, "%s did not survive the failovers", List(failed)).
 			Do("Change what the findings name, then run the command after \"repeat\"")
 	}
 	void := problem.New(problem.DrillVerdict, "the drill proves too little: its verdict is void")

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -17,8 +18,8 @@ type candidate struct {
 	advice.Offer
 	change advice.Change
 	tries  bool
-	// where is the file and line of the change.
-	where string
+	// fix describes a change of variables, and where is its file and line.
+	fix, where string
 }
 
 // question is a finding without a fix so far.
@@ -28,7 +29,7 @@ type question struct {
 	candidates []candidate
 }
 
-// maxURLs is how many variables of an app an offer is tried on.
+// maxURLs is how many sets of variables an offer is tried on.
 const maxURLs = 2
 
 // advise names the library of each finding, and gives it the first offer that the app does not refute.
@@ -114,9 +115,12 @@ func (r *Run) ask(ctx context.Context, app string, f *result.Finding, e advice.E
 	}
 	f.Advice = result.Advice{Driver: client.Top().Name, DriverVersion: client.Top().Version, Confidence: result.None}
 	f.Process, f.ServerError, f.Client = judge.Shorten(hide(f.Process)), hide(f.ServerError), hide(f.Client)
-	if name := advice.Setting(variables, database, f.Space, r.layout.Hosts[database]); name != "" {
-		f.Setting = strings.TrimSuffix(name+" ("+r.stage.Where(ctx, app, name)+")", " ()")
+	line := func(variable string) string { return r.stage.Where(ctx, app, variable) }
+	var settings []string
+	for _, v := range advice.Settings(variables, database, f.Space, r.layout.Hosts[database]) {
+		settings = append(settings, strings.TrimSuffix(v.Name+" ("+line(v.Name)+")", " ()"))
 	}
+	f.Setting = strings.Join(settings, " or ")
 	q, urls := &question{app: app, finding: f}, advice.URLs(variables, database, f.Space)
 	changes := !r.Brief && !r.layout.app(app).Proxied
 	if len(urls) == 0 && slices.ContainsFunc(offers, func(o advice.Offer) bool { return o.Code != "" }) {
@@ -129,9 +133,10 @@ func (r *Run) ask(ctx context.Context, app string, f *result.Finding, e advice.E
 			})
 			continue
 		}
-		for _, url := range urls[:min(len(urls), maxURLs)] {
-			if change := advice.Applied(url, offer.Parameters); change.Suffix != "" {
-				q.candidates = append(q.candidates, candidate{offer, change, changes, r.stage.Where(ctx, app, url.Name)})
+		for _, set := range urls[:min(len(urls), maxURLs)] {
+			if change := advice.Applied(set, offer.Parameters); len(change.Suffixes) > 0 {
+				fix, where := change.Describe(line)
+				q.candidates = append(q.candidates, candidate{offer, change, changes, fix, where})
 			}
 		}
 	}
@@ -142,9 +147,7 @@ func (r *Run) ask(ctx context.Context, app string, f *result.Finding, e advice.E
 func (c candidate) advice(of result.Advice) result.Advice {
 	a := c.Likely()
 	a.Driver, a.DriverVersion, a.Refused, a.Where = of.Driver, of.DriverVersion, of.Refused, c.where
-	if c.change.Variable != "" {
-		a.Fix = c.change.String()
-	}
+	a.Fix = cmp.Or(c.fix, a.Fix)
 	return a
 }
 

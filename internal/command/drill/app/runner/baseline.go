@@ -12,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/requests"
+	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -242,7 +243,7 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 	uses := slices.ContainsFunc(r.baseline.Users(), func(u judge.User) bool {
 		return slices.Contains(chain.Drives, u.App)
 	})
-	apps := strings.Join(chain.Apps, " and ")
+	apps := result.List(chain.Apps)
 	switch {
 	case len(stable) > 0 || r.sender.File.Pages:
 	case len(chain.Paths) > 0 && !travels && len(chain.Commits) == 0 && (uses || len(r.Plan.Databases) > 1):

@@ -30,7 +30,7 @@ func (r *Run) confirm(ctx context.Context, open []*question) (err error) {
 		at := slices.IndexFunc(attempts, func(a *attempt) bool { return a.app == q.app })
 		if at < 0 {
 			attempts = append(attempts, &attempt{app: q.app, candidate: q.candidates[0], questions: []*question{q}})
-		} else if attempts[at].change == q.candidates[0].change {
+		} else if attempts[at].change.Equal(q.candidates[0].change) {
 			attempts[at].questions = append(attempts[at].questions, q)
 		}
 	}
