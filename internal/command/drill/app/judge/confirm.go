@@ -8,31 +8,34 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 )
 
-// Confirm reports whether the drill of an app with a change shows that this cures a finding and does no harm. The text
-// is the proof, or the reason against it. A change of code can replace the write that a fault was aimed at.
-func Confirm(f result.Finding, changed *result.App, replacesWrites bool) (text string, confirmed bool) {
-	for _, other := range changed.Findings {
-		if other.Kind == f.Kind && other.Cause == f.Cause {
-			return "it does not cure this", false
-		}
-	}
-	for _, other := range changed.Findings {
-		return fmt.Sprintf("with it, %s, when %s", other.Summary, other.When), false
-	}
-	if changed.Reason != "" {
-		return changed.Reason, false
+// Retrial is the drill of an app with a change, beside that without it.
+type Retrial struct {
+	App           string
+	Before, After *result.Result
+	// Group are the apps that work for the same requests.
+	Group []string
+	// ReplacesWrites is set for a change of code, which can replace the write that a fault was aimed at.
+	ReplacesWrites bool
+	// SetsTimeout is set if the change has to meet a stall.
+	SetsTimeout bool
+}
+
+// Confirm returns how far a retrial shows that its change cures a finding and does no harm. The text is the proof if it
+// is result.Confirmed, what is missing if it is result.Likely, and the reason against the change if it is result.None.
+func Confirm(f result.Finding, r Retrial) (text, confidence string) {
+	if reason := r.refutes(f); reason != "" {
+		return reason, result.None
 	}
 	var cured []result.Trial
 	others, spell, stall := 0, "", ""
-	for _, t := range changed.Trials {
+	for _, t := range r.After.App(r.App).Trials {
 		own := slices.ContainsFunc(f.Cases, func(c plan.Case) bool {
-			return c.Kind == t.Kind && c.Database == t.Database && c.Idle == t.Idle && (c.Write == "") == (t.Write == "") &&
-				(replacesWrites || c.Write == t.Write && c.Moment == t.Moment)
+			return sameKind(c, t.Case) && (r.ReplacesWrites || c.Write == t.Write && c.Moment == t.Moment)
 		})
 		harm := t.Database == f.Fault.Database && (t.Kind == plan.Stall || t.Kind == plan.IdleSpell)
 		switch {
-		case t.Verdict != result.Passed && (t.Suspect || own && !replacesWrites):
-			return t.Title() + " was not tested with it: " + t.Reason, false
+		case t.Verdict != result.Passed && (t.Suspect || own && !r.ReplacesWrites):
+			return t.Title() + " was not tested with it: " + t.Reason, result.None
 		case t.Verdict != result.Passed:
 			continue
 		case harm && t.Kind == plan.Stall:
@@ -46,11 +49,15 @@ func Confirm(f result.Finding, changed *result.App, replacesWrites bool) (text s
 			cured = append(cured, t)
 		}
 	}
-	switch {
+	switch skipped := r.skipped(); {
 	case len(cured) == 0:
-		return f.Fault.Title() + " was not tested with it", false
+		return f.Fault.Title() + " was not tested with it", result.None
 	case spell == "": // the load is a command
-		return "it cures this, but an idle spell cannot be tested under a command; use --requests", false
+		return "it cures this, but an idle spell cannot be tested under a command; use --requests", result.Likely
+	case stall == "" && r.SetsTimeout:
+		return "it cures this, but no write of the app met a stall; use --requests with one", result.Likely
+	case skipped != "":
+		return "it cures this, but " + skipped + " was not tested with it", result.Likely
 	}
 	text = "with it, each write is stored once"
 	if f.Kind != result.Lost && f.Kind != result.Partial && f.Kind != result.Doubled {
@@ -60,5 +67,63 @@ func Confirm(f result.Finding, changed *result.App, replacesWrites bool) (text s
 	if others > 0 {
 		text += fmt.Sprintf(" and %d other fault%s", others, choose(others == 1, "", "s"))
 	}
-	return text, true
+	return text, result.Confirmed
+}
+
+// sameKind reports whether two cases differ at most in their duration, and in the write that they are aimed at.
+func sameKind(a, b plan.Case) bool {
+	return a.Kind == b.Kind && a.Database == b.Database && a.Idle == b.Idle && (a.Write == "") == (b.Write == "")
+}
+
+// refutes returns what has gone wrong with the change, or nothing.
+func (r Retrial) refutes(f result.Finding) string {
+	has := func(list []result.Finding, f result.Finding) bool {
+		return slices.ContainsFunc(list, func(other result.Finding) bool {
+			return other.Kind == f.Kind && other.Cause == f.Cause
+		})
+	}
+	if has(r.After.App(r.App).Findings, f) {
+		return "it does not cure this"
+	}
+	for _, app := range distinct(append([]string{r.App}, r.Group...)) {
+		for _, other := range r.After.App(app).Findings {
+			// A real failover also meets the other apps, which have their own defects.
+			if app == r.App || !other.Fault.Kind.Real() && !has(r.Before.App(app).Findings, other) {
+				return fmt.Sprintf("with it, %s, when %s", other.Summary, other.When)
+			}
+		}
+	}
+	return r.After.App(r.App).Reason
+}
+
+// skipped returns the title of a fault that the app has passed only without the change, or nothing.
+func (r Retrial) skipped() string {
+	for _, was := range r.Before.App(r.App).Trials {
+		again := slices.ContainsFunc(r.After.App(r.App).Trials, func(t result.Trial) bool {
+			return t.Verdict == result.Passed && sameKind(was.Case, t.Case)
+		})
+		if was.Verdict == result.Passed && !again && (was.Write == "" || !r.ReplacesWrites) {
+			return was.Title()
+		}
+	}
+	return ""
+}
+
+// Inherit keeps a change from hiding its harm in the habits that were learned with it. It returns what an app no
+// longer does with it, or nothing.
+func (b *Baseline) Inherit(original *Baseline, app string) (lost string) {
+	waits := func(h Habits) []string { // a lock can move to another app
+		return slices.DeleteFunc(slices.Clone(h.Duties), func(duty string) bool { return duty == AdvisoryLock })
+	}
+	for _, u := range original.Users() {
+		was := original.Habits[u]
+		if h, uses := b.Habits[u]; u.App == app && uses {
+			h.Abandoned = was.Abandoned // the restart has ended its blocking reads, too
+			b.Habits[u] = h
+		}
+		if u.App == app && len(waits(b.Habits[u])) < len(waits(was)) {
+			return "with it and without a fault, " + app + " does not keep its " + result.List(waits(was))
+		}
+	}
+	return ""
 }

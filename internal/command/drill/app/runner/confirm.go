@@ -66,6 +66,9 @@ func (r *Run) confirm(ctx context.Context, open []*question) (err error) {
 	if err := again.learn(ctx, start, changed); err != nil {
 		return err
 	}
+	for _, a := range attempts {
+		a.failure = cmp.Or(a.failure, again.baseline.Inherit(&r.baseline, a.app))
+	}
 	tasks := r.tasksFor(again, attempts)
 	trials, err := again.tryTasks(ctx, tasks, func(done int, what string) {
 		r.progress.Show(72+18*done/len(tasks), "%s: %s (%d/%d); about %s left", title, what, done+1, len(tasks),
@@ -81,7 +84,15 @@ func (r *Run) confirm(ctx context.Context, open []*question) (err error) {
 	again.collect(trials)
 	r.stale = again.stale
 	for _, a := range attempts {
-		a.conclude(again.Result.App(a.app))
+		retrial := judge.Retrial{
+			App: a.app, Before: r.Result, After: again.Result, ReplacesWrites: a.Code != "", SetsTimeout: a.Timeout.Duration > 0,
+		}
+		for _, group := range r.groups {
+			if slices.Contains(group.Apps, a.app) {
+				retrial.Group = group.Apps
+			}
+		}
+		a.conclude(retrial)
 	}
 	return nil
 }
@@ -184,18 +195,22 @@ func (a *attempt) isAbout(c plan.Case) bool {
 }
 
 // conclude gives the findings of an attempt their fix, or the reason why it is none.
-func (a *attempt) conclude(changed *result.App) {
+func (a *attempt) conclude(retrial judge.Retrial) {
 	for _, q := range a.questions {
 		c, f := q.candidates[0], q.finding
 		offered := c.advice(f.Advice)
-		proof, confirmed := judge.Confirm(*f, changed, c.Code != "")
+		proof, confidence := judge.Confirm(*f, retrial)
 		if a.failure != "" {
-			proof, confirmed = a.failure, false
+			proof, confidence = a.failure, result.None
 		}
-		if q.candidates = q.candidates[1:]; confirmed {
+		switch q.candidates = q.candidates[1:]; {
+		case confidence == result.Confirmed:
 			f.Advice = offered
-			f.Confidence, f.Proof = result.Confirmed, proof
-		} else {
+			f.Confidence, f.Proof = confidence, proof
+		case confidence == result.Likely && !c.Untested:
+			f.Advice = offered
+			f.Proof = "tested with " + c.Library + " " + c.Tested + ". In this app " + proof
+		default:
 			f.Refused = append(f.Refused, offered.Fix+": "+proof)
 		}
 	}
