@@ -219,6 +219,8 @@ func (t *trial) missing(m trace, place marks.Place) fate {
 func (t *trial) vanished(m trace, f fate) fate {
 	failedOver := t.Case.Kind.Real() && t.Case.Database == f.place.Database
 	switch f.wait = 0; {
+	case t.trims(f.place):
+		return fate{}
 	case failedOver && f.place.Unlogged:
 		f.cause = result.UnloggedTable
 	case failedOver && !t.forgets(f.place.Database) &&
@@ -226,12 +228,25 @@ func (t *trial) vanished(m trace, f fate) fate {
 		f.cause = result.AsyncCommit
 	case failedOver:
 		f.cause = result.AsyncReplication
-	case marks.IsQueue(f.place.Name): // a worker has taken it, or the queue keeps only the newest ones
+	case marks.IsQueue(f.place.Name), verbOf(f.stop.Name) == "XADD": // a worker has taken it, or it has a MAXLEN
 		return fate{}
 	default:
 		f.cause, f.wait = result.Unexplained, t.Limit
 	}
 	return f
+}
+
+// trims reports whether an app keeps only the newest elements of a key.
+func (b *Baseline) trims(place marks.Place) bool {
+	for u, h := range b.Habits {
+		for name := range h.Writes {
+			verb := verbOf(name)
+			if (strings.HasSuffix(verb, "TRIM") || strings.HasPrefix(verb, "ZREMRANGE")) && place.WrittenBy(u.Database, name) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // notRun explains a mark whose job was enqueued, and has had no effect.

@@ -97,7 +97,11 @@ func (b *Baseline) pathOf(steps []Step) (path Path) {
 	writes := slices.DeleteFunc(slices.Clone(steps), func(s Step) bool { return s.Name == "" })
 	for i, s := range steps {
 		stop := Stop{Write: s.Write, Enqueues: b.enqueues(s.Write)}
-		stop.Job = b.works(s.App) && (receipts(steps[:i], s.App) > 0 || len(path) > 0 && path[0].App != s.App)
+		stop.Job = b.works(s.App) && (receipts(steps[:i], s.App) > 0 || len(path) > 0 && path[0].App != s.App) ||
+			receipts(steps[:i], s.App) > 0 && slices.ContainsFunc(path, func(earlier Stop) bool { // it polls seldom
+				return earlier.App != s.App && (marks.IsQueue(earlier.Name) || slices.Contains(pushes, verbOf(earlier.Name)))
+			})
+
 		// A function that only reads, such as count, is no part of it.
 		if s.Name != "" && (verbOf(s.Name) != "SELECT" || stop.Enqueues || len(writes) == 1 || s.Name == notify) &&
 			!slices.ContainsFunc(path, func(known Stop) bool { return known.Write == s.Write }) {

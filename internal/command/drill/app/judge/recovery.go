@@ -3,6 +3,8 @@ package judge
 import (
 	"fmt"
 	"maps"
+	"net/http"
+
 	"slices"
 	"time"
 
@@ -138,6 +140,10 @@ func (t *trial) judgeRecovery() {
 		}
 	}
 	switch {
+	case t.limited():
+		for _, app := range t.Apps {
+			t.void(app, "requests got status 429; raise the rate limit for the drill", true)
+		}
 	case t.failsAtOnce():
 		t.judgeHealthyServer()
 	case !t.well() && !t.healing():
@@ -146,6 +152,13 @@ func (t *trial) judgeRecovery() {
 	for _, app := range t.Apps {
 		t.judgeRecovered(app)
 	}
+}
+
+// limited reports whether a rate limit refuses the load, and no connection shows a defect.
+func (t *trial) limited() bool {
+	return (t.failsAtOnce() || !t.well() && !t.healing()) &&
+		t.anyStreak(func(s streak) bool { return s.failure.Status == http.StatusTooManyRequests }) &&
+		!slices.ContainsFunc(slices.Collect(maps.Values(t.remaining())), func(s *symptom) bool { return s.weight == proven })
 }
 
 // judgeHealthyServer judges a case in which the leader worked all the time.

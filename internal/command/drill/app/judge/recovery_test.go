@@ -35,6 +35,7 @@ func TestJudge_BlamesOnlyTheAppThatHasNotRecovered(t *testing.T) {
 	}{
 		"all is well":       {plan.Reset, normal, succeeding, "api passed; worker passed"},
 		"failures that end": {plan.Reset, normal, append(times(10, 503), times(50, 201)...), "api passed; worker passed"},
+		"a rate limit":      {plan.Reset, uses{api: busy(), worker: waitingForJobs}, times(60, 429), "api void; worker void"},
 		"a dead connection": {
 			plan.Silence, uses{api: enqueuing.silent(true), worker: working}, succeeding, "api hung no-timeout; worker passed",
 		},
