@@ -65,13 +65,17 @@ func Find(ctx context.Context, w *workspace.Workspace, command []string) (*Stage
 	if s.apps, err = findApps(ctx, w, client, env); err != nil {
 		return nil, err
 	}
-	if len(command) > 0 && s.outside == thisMachine {
-		s.outside = strings.Join(command, " ")
-	}
 	if s.secrets, err = w.Credentials(ctx); err != nil {
 		return nil, err
 	}
+	if len(command) > 0 && s.outside == thisMachine {
+		s.outside = runner.Hider(s.allSecrets())(strings.Join(command, " "))
+	}
 	return s, s.readTrust(ctx)
+}
+
+func (s *Stage) allSecrets() []string {
+	return slices.Concat(slices.Collect(maps.Values(s.secrets)), s.workspace.Config.Stack.Secrets)
 }
 
 // Open connects to the agents. Close ends all that they do for the drill.
@@ -95,7 +99,7 @@ func (s *Stage) Describe() runner.Layout {
 	l := runner.Layout{
 		Hosts: map[string][]string{}, Services: map[string][]string{},
 		Synchronous: s.Env.Spec.Postgres.SynchronousMode != v1alpha1.SynchronousOff,
-		Secrets:     slices.Concat(slices.Collect(maps.Values(s.secrets)), s.workspace.Config.Stack.Secrets),
+		Secrets:     s.allSecrets(),
 	}
 	members := map[string]int32{naming.Postgres: s.Env.Spec.Postgres.Replicas, naming.Redis: s.Env.Spec.Redis.Replicas}
 	for database, count := range members {

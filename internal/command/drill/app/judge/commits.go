@@ -161,7 +161,7 @@ func (t *trial) judgeCommits() {
 		f := result.Finding{First: one.answer.Title}
 		isJob := one.Job && !slices.Contains(t.Chains[t.Single.Chain].Apps, one.App)
 		switch {
-		case one.App != t.Apps[0]: // it would only be a consequence
+		case one.App != t.Apps[0], slices.Contains(t.Doubted, one.Write): // the former would only be a consequence
 			continue
 		case one.Doubles && one.got > one.most:
 			f.Kind, f.Cause = result.Doubled, choose(isJob, result.RepeatedJob, result.BlindRetry)
@@ -184,7 +184,7 @@ func (t *trial) judgeCommits() {
 			t.void(one.App, "the commits of "+one.Name+" and the rows of its table disagree", true)
 			continue
 		}
-		t.ByCount = true
+		t.ByCount = append(t.ByCount, one.Write)
 		t.fail(one.App, f, t.suspect(one.User))
 	}
 }

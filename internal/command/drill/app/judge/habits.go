@@ -19,8 +19,8 @@ type Habits struct {
 	// Direct and Replicas are set if it keeps connections to the members' own addresses, or to replicas.
 	Direct, Replicas bool
 	Duties           []string
-	// Polls are the statements that it repeats with and without requests.
-	Polls []string
+	// Polls are the statements that it repeats with and without requests. Seldom are others that it sends unprompted.
+	Polls, Seldom []string
 	// Regular are the transactions that it has committed more than once under load.
 	Regular map[string]tap.Transaction
 	// Unprompted are the writes that it also commits without requests.
@@ -80,9 +80,12 @@ func habitsOf(u User, c Calm, all []Sample) Habits {
 		return once || !slices.Contains(middle.Duties(), duty) || !slices.Contains(last(all).Uses[u].Duties(), duty)
 	})
 	for _, text := range slices.Sorted(maps.Keys(idle.Statements)) {
-		if idle.Statements[text] > 1 && first.Statements[text] > 0 && second.Statements[text] > 0 &&
-			!ping.MatchString(text) && !slices.Contains(h.Duties, text) {
+		switch {
+		case ping.MatchString(text) || slices.Contains(h.Duties, text):
+		case idle.Statements[text] > 1 && first.Statements[text] > 0 && second.Statements[text] > 0:
 			h.Polls = append(h.Polls, text)
+		default:
+			h.Seldom = append(h.Seldom, text)
 		}
 	}
 	h.Regular = Sum(slices.Concat(c.First, c.Second, c.Idle), u).Transactions

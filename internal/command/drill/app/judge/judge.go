@@ -15,8 +15,9 @@ type Outcome struct {
 	Counts          map[string]result.Counts
 	// Broken are the apps that have to be restarted. Hidden are those that could not be judged because of another one.
 	Broken, Hidden []string
-	// ByCount is set if a finding rests only on the number of commits. A late job of an earlier case can change that.
-	ByCount bool
+	// ByCount are the writes with a finding that rests only on the number of commits. A late job of an earlier case can
+	// change that.
+	ByCount []Write
 	// Until is set while marks can still arrive: they have to be searched again, at most until then.
 	Until time.Time
 	// Retrying is set meanwhile if a job waits in a queue that the fault has not touched, as for its next attempt.

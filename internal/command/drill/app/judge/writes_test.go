@@ -183,6 +183,22 @@ func TestJudge_BlamesACommitThatDidNotWaitForAStandby(t *testing.T) {
 	require.Equal(t, result.Counts{LostByDatabase: 1}, o.Counts["api"])
 }
 
+func TestJudge_LetsAListKeepOnlyItsNewestElements(t *testing.T) {
+	recent := shop{steps: []Write{{apiRedis, "LPUSH recent"}}, places: marks.Places{key("recent"): 1}}
+	b, r := recent.record(redisReset, 201, recent.steps, nil)
+	require.Equal(t, "api lost unknown", verdicts(Judge(b, r)))
+	b.Habits[apiRedis].Writes["LTRIM recent"] = tap.Write{Count: 1}
+	require.Equal(t, "api passed", verdicts(Judge(b, r)))
+	r.Steps = nil
+	require.Equal(t, "api lost ignored-error", verdicts(Judge(b, r)))
+}
+
+func TestLearnMarks_KnowsAWorkerThatPollsSeldom(t *testing.T) {
+	b := baselineOf(uses{apiRedis: busy(push.Name), worker: busy(invoice.Name)}, uses{workerRedis: busy()})
+	require.True(t, b.pathOf(stepsOf([]Write{push, taken, invoice}))[1].Job)
+	require.False(t, b.pathOf(stepsOf([]Write{order, {User: worker}, invoice}))[1].Job, "it is a service that api calls")
+}
+
 func TestJudge_AwaitsAQueueByItsState(t *testing.T) {
 	for want, found := range map[time.Duration]marks.Places{
 		limit + QueueWait: {orders: 1, key("bull:mail:active"): 1},
@@ -245,6 +261,8 @@ func TestJudge_CountsTheCommitsOfRequestsWithoutAMark(t *testing.T) {
 		r.During[0].Uses = uses{api: busy(c.got...).with(func(u *Use) { u.Cuts = []tap.Cut{{}} })}
 		r.Single = &Single{Rounds: rounds(c.status), Rows: map[Write]int{order: c.rows}}
 		require.Equal(t, c.want, verdicts(Judge(b, r)), name)
+		r.Doubted = Judge(b, r).ByCount
+		require.Empty(t, Judge(b, r).Findings, name)
 	}
 }
 

@@ -23,6 +23,8 @@ type Plan struct {
 	Write string
 	// Shortened is set if the outages are shorter than in production.
 	Shortened bool
+	// Narrowed is set if the user has chosen among the faults.
+	Narrowed bool
 }
 
 // ShortestStall outlasts a timeout of 5 s twice: that of a statement, and that of the ROLLBACK behind it.
@@ -80,6 +82,7 @@ func New(c Choice) (Plan, error) {
 	}
 	offered := map[Kind]time.Duration{LostReply: 0, Stall: c.Stall, Switchover: 0, Kill: 0}
 	maps.Copy(offered, p.Outages)
+	p.Narrowed = c.Write != "" || len(c.Kinds) > 0
 	if p.Write, p.Outages = c.Write, offered; len(c.Kinds) > 0 {
 		p.Outages, offered[IdleSpell] = map[Kind]time.Duration{}, cmp.Or(c.Stall, ShortestStall)
 	}

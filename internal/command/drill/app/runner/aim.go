@@ -15,6 +15,32 @@ import (
 // aimTimeout is how long an aim waits for its write.
 const aimTimeout = 10 * time.Second
 
+// aimTwiceIfMiscounted repeats a fault after which a number of commits was wrong. That counts only if it happens again.
+func (r *Run) aimTwiceIfMiscounted(ctx context.Context, job task, group judge.Group) ([]*trial, error) {
+	first, err := r.tryAim(ctx, job, group)
+	if err != nil {
+		return nil, err
+	}
+	if len(first.outcome.ByCount) == 0 {
+		return []*trial{first}, nil
+	}
+	first.Doubted = first.outcome.ByCount
+	first.outcome = judge.Judge(&r.baseline, &first.Record)
+	second, err := r.tryAim(ctx, job, group)
+	if err != nil {
+		return nil, err
+	}
+	if _, hit := second.Cut(); !hit {
+		reason := "the commits of " + first.Doubted[0].Name + " were wrong once, and the fault could not be repeated"
+		return []*trial{first, voidTrial(job.Case, job.apps, reason, true)}, nil
+	}
+	second.Doubted = slices.DeleteFunc(second.outcome.ByCount, func(w judge.Write) bool {
+		return slices.Contains(first.Doubted, w)
+	})
+	second.outcome = judge.Judge(&r.baseline, &second.Record)
+	return []*trial{first, second}, nil
+}
+
 // tryAim cuts one connection at one write of an app.
 func (r *Run) tryAim(ctx context.Context, job task, group judge.Group) (*trial, error) {
 	if reason := r.obstacle(job.Case, job.apps[0], nil); reason != "" {

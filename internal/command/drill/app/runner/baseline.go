@@ -6,7 +6,6 @@ import (
 	"maps"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
@@ -62,7 +61,7 @@ func (r *Run) learn(ctx context.Context, start int, restarted []string) error {
 		for _, app := range r.Result.Apps {
 			r.unfit[app.Name] = "the run without a fault failed"
 		}
-		r.Result.Skip("all faults: without one, %s ends with %s", strings.Join(r.Command, " "), c.commandFailure)
+		r.Result.Skip("all faults: without one, %s ends with %s", r.commandLine(), c.commandFailure)
 	}
 	r.learnHabits(ctx, c)
 	if err := r.learnMarks(ctx, c); err != nil {
@@ -245,6 +244,8 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 	})
 	apps := result.List(chain.Apps)
 	switch {
+	case len(stable) > 0 && r.command != nil:
+		r.Result.Skip("lost and doubled writes without a {{$uuid}}: they cannot be counted beside a command")
 	case len(stable) > 0 || r.sender.File.Pages:
 	case len(chain.Paths) > 0 && !travels && len(chain.Commits) == 0 && (uses || len(r.Plan.Databases) > 1):
 		for _, app := range chain.Apps {
@@ -255,7 +256,7 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 	}
 }
 
-// noteUnseen names the databases that the plan leaves out. An app that had connections before the drill, and has none
+// noteUnseen names what the drill does not get to see. An app that had connections before the drill, and has none
 // now, may be broken: it keeps the drill from passing.
 func (r *Run) noteUnseen() {
 	if r.File == nil {
@@ -264,6 +265,18 @@ func (r *Run) noteUnseen() {
 	for _, database := range []string{naming.Postgres, naming.Redis} {
 		if !slices.Contains(r.Plan.Databases, database) {
 			r.Result.Skip("%s: --like or --database leaves it out", plan.Product(database))
+		}
+	}
+	for _, u := range r.connected {
+		if used := r.Result.App(u.App).Databases; len(used) > 0 && !slices.Contains(used, u.Database) {
+			r.Result.Skip("%s with %s: it had connections before the drill, but the requests do not lead to one", u.App,
+				plan.Product(u.Database))
+		}
+	}
+	for _, u := range r.baseline.Users() {
+		if seldom := r.baseline.Habits[u].Seldom; len(seldom) > 0 {
+			r.Result.Skip("%s: whether it goes on with what it sends less than once a second, such as %s", u.App,
+				judge.Shorten(seldom[0]))
 		}
 	}
 	for _, app := range r.Result.Apps {

@@ -56,10 +56,7 @@ func (r *Run) concerns(c plan.Case, h judge.Habits) bool {
 	switch c.Kind {
 	case plan.Lag:
 		return h.Replicas
-	case plan.MovedName:
-		return !h.Direct // it knows the members, or asks Sentinel
-	case plan.ReadOnly:
-		return c.Database == naming.Postgres || !h.Direct // Sentinel closes the connections of a demoted master
+
 	case plan.Stall:
 		return h.Writing || h.Queries && c.Database == naming.Redis
 	}
@@ -81,6 +78,9 @@ func (r *Run) noteGaps(tasks []task) {
 					naming.Redis:    "scripts, and the last writes",
 				}[u.Database])
 		}
+	}
+	if r.Plan.Narrowed && !r.Brief {
+		r.Result.Skip("the faults that --kind or --write leave out")
 	}
 	if r.Plan.Write != "" && len(tasks) == 0 {
 		r.Result.Skip("%s: no app has committed it twice without a fault", r.Plan.Write)
@@ -107,8 +107,11 @@ func (r *Run) obstacle(c plan.Case, app string, earlier []*trial) string {
 		!slices.Contains([]plan.Kind{plan.Lag, plan.Stall, plan.IdleSpell}, c.Kind) &&
 		slices.ContainsFunc(earlier, func(t *trial) bool { return t.failsAnyReset(app, c.Database) }):
 		return "it has to survive a reset first"
-	case c.Kind == plan.Silence && c.Database == naming.Redis && h.Direct:
-		return "it follows Sentinel, which announces no new master for this fault"
+	case c.Database == naming.Redis && h.Direct &&
+		slices.Contains([]plan.Kind{plan.ReadOnly, plan.MovedName, plan.Silence}, c.Kind):
+		return "it follows Sentinel, which announces a new master only in a real failover"
+	case c.Kind == plan.MovedName && h.Direct:
+		return "it connects to the members by their own addresses"
 	case c.Kind == plan.MovedName && (r.layout.app(app).Proxied || len(r.layout.Services[c.Database]) == 0):
 		return "names move only for apps in the cluster"
 	case c.Kind == plan.ReadOnly && len(scene.replicas(c.Database)) == 0:
@@ -237,7 +240,7 @@ func (r *Run) tryAimed(ctx context.Context, tasks []task, show func(done int, ti
 	all, ctx := errgroup.WithContext(ctx)
 	all.SetLimit(groupsAtOnce)
 	var mu sync.Mutex
-	trials, begun := make([]*trial, len(tasks)), 0
+	trials, begun := make([][]*trial, len(tasks)), 0
 	for _, group := range r.groups {
 		all.Go(func() (err error) {
 			for i, t := range tasks {
@@ -248,20 +251,16 @@ func (r *Run) tryAimed(ctx context.Context, tasks []task, show func(done int, ti
 				show(begun, t.Title())
 				begun++
 				mu.Unlock()
-				trials[i], err = r.tryAim(ctx, t, group)
-				if err == nil && trials[i].outcome.ByCount { // it counts only if it happens again
-					trials[i], err = r.tryAim(ctx, t, group)
-				}
-				if err != nil {
+				if trials[i], err = r.aimTwiceIfMiscounted(ctx, t, group); err != nil {
 					return fmt.Errorf("%s: %w", t.Title(), err)
 				}
-				r.announce(trials[i : i+1])
+				r.announce(trials[i])
 			}
 			return nil
 		})
 	}
 	err := all.Wait()
-	return slices.DeleteFunc(trials, func(t *trial) bool { return t == nil }), err
+	return slices.Concat(trials...), err
 }
 
 // announce shows each finding once, when it is certain.

@@ -16,6 +16,7 @@ import (
 // command runs the user's tests or load again and again. Its methods do nothing if it is nil.
 type command struct {
 	words  []string
+	hide   func(string) string
 	cancel context.CancelFunc
 	done   chan struct{}
 
@@ -24,12 +25,15 @@ type command struct {
 	newest *judge.Run
 }
 
-func newCommand(words []string) *command {
+func newCommand(words []string, hide func(string) string) *command {
 	if len(words) == 0 {
 		return nil
 	}
-	return &command{words: words}
+	return &command{words: words, hide: hide}
 }
+
+// commandLine returns the command for reports.
+func (r *Run) commandLine() string { return r.hider()(strings.Join(r.Command, " ")) }
 
 func (c *command) start(ctx context.Context) {
 	if c == nil || c.cancel != nil {
@@ -55,7 +59,7 @@ func (c *command) once(ctx context.Context) judge.Run {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // npm and make do not pass a signal on
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || !cmd.ProcessState.Success()) {
-		line := judge.Complaint(strings.Split(hidePasswords(string(output.kept)), "\n"))
+		line := judge.Complaint(strings.Split(c.hide(string(output.kept)), "\n"))
 		one.Failure = strings.TrimSuffix(err.Error()+": "+line, ": ")
 	}
 	one.End = time.Now()

@@ -11,13 +11,13 @@ import (
 var password = regexp.MustCompile(
 	`(://[^:/@\s]*:)[^@\s"']+(@)|((?i:password|secret|token)["']?\s*[=:]\s*["']?|--(?i:password) )[^\s"']+`)
 
-func hidePasswords(text string) string { return password.ReplaceAllString(text, "${1}${3}***${2}") }
-
-// hider returns a function that takes the secrets out of what an app or a server has written.
-func (r *Run) hider() func(string) string {
-	known := mask.New(r.layout.Secrets...)
-	return func(text string) string { return hidePasswords(known.Text(text)) }
+// Hider returns a function that takes some secrets, and what looks like a password, out of a text.
+func Hider(secrets []string) func(string) string {
+	known := mask.New(secrets...)
+	return func(text string) string { return password.ReplaceAllString(known.Text(text), "${1}${3}***${2}") }
 }
+
+func (r *Run) hider() func(string) string { return Hider(r.layout.Secrets) }
 
 // maxLogLines is how many lines of a case are judged: half from its beginning, and half from its end.
 const maxLogLines = 4000

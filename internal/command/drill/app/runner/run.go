@@ -58,6 +58,8 @@ type Run struct {
 	groups   []judge.Group
 	// intervals has the time between the rounds of each chain.
 	intervals []time.Duration
+	// connected are the users that had connections before the drill.
+	connected []judge.User
 
 	mu sync.Mutex
 	// disturbed has the apps whose connections the drill has reset.
@@ -77,7 +79,7 @@ type Run struct {
 func New(stage Stage, o Options) (*Run, error) {
 	prefix := uuid.NewString()[:8]
 	r := &Run{
-		Options: o, stage: stage, layout: stage.Describe(), command: newCommand(o.Command), unfit: map[string]string{},
+		Options: o, stage: stage, layout: stage.Describe(), unfit: map[string]string{},
 		observer: newObserver(stage, o.Plan.Databases, prefix), searcher: newSearcher(stage, prefix),
 		sender: &requests.Sender{File: o.File, Apps: stage, Random: rand.IntN, Now: time.Now},
 		Result: &result.Result{
@@ -85,7 +87,7 @@ func New(stage Stage, o Options) (*Run, error) {
 			Apps: []*result.App{}, Databases: o.Plan.Databases, HasRequests: o.File != nil,
 		},
 	}
-	if o.File == nil {
+	if r.command = newCommand(o.Command, r.hider()); o.File == nil {
 		r.sender.File = &requests.File{Pages: true}
 	}
 	for _, note := range slices.Concat(r.sender.File.Notes, r.layout.Untested) {
@@ -153,7 +155,10 @@ func (r *Run) intercept(ctx context.Context) error {
 	for _, pod := range members {
 		for _, s := range answer.Sockets[pod.UID] {
 			if (s.Port == naming.PortPostgres || s.Port == naming.PortRedis) && s.Remote != "127.0.0.1" {
-				r.disturb(r.stage.Owner(s.Remote))
+				app := r.stage.Owner(s.Remote)
+				if r.disturb(app); app != "" && !r.layout.app(app).Unknown {
+					r.connected = append(r.connected, judge.User{App: app, Database: pod.Database})
+				}
 			}
 		}
 	}
@@ -188,7 +193,9 @@ func (r *Run) collect(trials []*trial) {
 				r.Result.App(name).Trials = append(r.Result.App(name).Trials, *trial)
 			}
 			for _, f := range t.outcome.Findings[name] {
-				f.Repeat = r.Repeat(f.Fault)
+				if f.Repeat = r.Repeat(f.Fault); r.command != nil {
+					f.Repeat = r.hider()(f.Repeat)
+				}
 				r.Result.App(name).Add(f)
 			}
 			for _, note := range t.outcome.Notes[name] {

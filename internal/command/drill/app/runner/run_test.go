@@ -18,6 +18,28 @@ func TestHider_TakesSecretsOut(t *testing.T) {
 	require.Equal(t, "(redis://cache:6379/0)", hide("(redis://cache:6379/0)"))
 }
 
+func TestCommand_ShowsNoSecret(t *testing.T) {
+	r := &Run{layout: Layout{Secrets: []string{"generated-secret"}}}
+	r.Command = []string{"sh", "-c", "echo error: generated-secret; exit 1"}
+	require.Equal(t, "exit status 1: error: ***", newCommand(r.Command, r.hider()).once(t.Context()).Failure)
+	require.NotContains(t, r.commandLine(), "generated-secret")
+}
+
+func TestNoteUnseen_NamesWhatNoFaultWillTest(t *testing.T) {
+	postgres := judge.User{App: "api", Database: "postgres"}
+	r := &Run{
+		Options: Options{Plan: plan.Plan{Databases: []string{"postgres", "redis"}}, File: &requests.File{}},
+		Result:  &result.Result{}, connected: []judge.User{postgres, {App: "api", Database: "redis"}},
+	}
+	r.Result.App("api").Databases = []string{"postgres"}
+	r.baseline.Habits = map[judge.User]judge.Habits{postgres: {Seldom: []string{"SELECT * FROM outbox"}}}
+	r.noteUnseen()
+	require.Equal(t, []string{
+		"api with Redis: it had connections before the drill, but the requests do not lead to one",
+		"api: whether it goes on with what it sends less than once a second, such as SELECT * FROM outbox",
+	}, r.Result.NotTested)
+}
+
 func TestNoteUnseen_KeepsAnAppThatDidNotReturnFromPassing(t *testing.T) {
 	r := &Run{
 		Options: Options{Plan: plan.Plan{Databases: []string{"postgres"}}, File: &requests.File{}},
@@ -42,6 +64,7 @@ func TestTasks_SayWhatAServerWithoutAReplicaLeavesOut(t *testing.T) {
 	}
 	require.Equal(t, []task{{plan.Case{Kind: plan.Kill, Database: "postgres"}, []string{"api"}}}, r.tasks())
 	r.noteGaps(r.tasks())
-	require.Len(t, r.Result.NotTested, 1)
+	require.Len(t, r.Result.NotTested, 2)
+	require.Contains(t, r.Result.NotTested[1], "--kind or --write leave out")
 	require.Contains(t, r.Result.NotTested[0], "real failovers of Redis, which has no replica here (--profile fast)")
 }

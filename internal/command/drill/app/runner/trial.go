@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
+
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -43,7 +43,7 @@ func voidTrial(c plan.Case, apps []string, reason string, suspect bool) *trial {
 // prepare waits until a group works as without a fault. If it does not, the trial is void, and ready is false.
 func (r *Run) prepare(ctx context.Context, job task, group judge.Group) (t *trial, ready bool, err error) {
 	t = &trial{series: r.searcher.nextSeries(), Record: judge.Record{
-		Case: job.Case, Limit: r.Limit, Group: group, Command: strings.Join(r.Command, " "), Logs: map[string][]string{},
+		Case: job.Case, Limit: r.Limit, Group: group, Command: r.commandLine(), Logs: map[string][]string{},
 	}}
 	for _, app := range group.Apps {
 		if slices.Contains(job.apps, app) {
