@@ -96,5 +96,6 @@ func (a App) Variables(space string, number int) map[string]string {
 // Requests returns the text of its .http file for an address: its own orders.http, or one order with a mark.
 func (a App) Requests(address string) string {
 	return strings.ReplaceAll(cmp.Or(a.Files["orders.http"],
-		"POST http://app/orders\nContent-Type: application/json\n\n{\"id\": \"{{$uuid}}\"}\n"), "http://app/", "http://"+address+"/")
+		"POST http://app/orders\nContent-Type: application/json\n\n{\"id\": \"{{$uuid}}\"}\n"),
+		"http://app/", "http://"+address+"/")
 }

@@ -163,7 +163,8 @@ func TestPostgres_IgnoresTheSyncBeforeTheRowsOfACopy(t *testing.T) {
 
 func TestPostgres_DescribesItsSession(t *testing.T) {
 	p, c := newPostgres(), Connection{}
-	p.start([]byte("user\x00ann\x00options\x00-c secret=1\x00application_name\x00alerts\x00client_encoding\x00UTF8\x00\x00"))
+	p.start([]byte("user\x00ann\x00options\x00-c secret=1\x00application_name\x00alerts\x00" +
+		"client_encoding\x00UTF8\x00\x00"))
 	exchange(t, p, &pgproto3.BackendKeyData{ProcessID: 7, SecretKey: []byte("abcd")}, idle,
 		query("SET search_path = acme"), tag("SET"), idle, query(`LISTEN "room:1"; LISTEN "room:2"; UNLISTEN "room:2"`))
 	p.describe(&c)

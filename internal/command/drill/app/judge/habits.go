@@ -39,7 +39,8 @@ type Calm struct {
 }
 
 // ping matches the statements with which pools and clients test a connection, and the frame of a transaction.
-var ping = regexp.MustCompile(`(?i)^(|(select \?( as \w+)?|ping|multi|exec|(begin|start|commit|rollback|set|info)\b.*))$`)
+var ping = regexp.MustCompile(
+	`(?i)^(|(select \?( as \w+)?|ping|multi|exec|(begin|start|commit|rollback|set|info)\b.*))$`)
 
 // isRead reports whether a duty is a blocking read, which the client has to repeat.
 func isRead(duty string) bool {

@@ -7,11 +7,11 @@ import (
 )
 
 var (
-	complaint = regexp.MustCompile(`(?i)error|exception|fatal|panic|fail|refused|reset|read-?only|timed? ?out|not stored|` +
-		`closed|terminat|broken pipe|(?-i:ECONN)|\bEOF\b|\blost\b`)
+	complaint = regexp.MustCompile(`(?i)error|exception|fatal|panic|fail|refused|reset|read-?only|timed? ?out|` +
+		`not stored|closed|terminat|broken pipe|(?-i:ECONN)|\bEOF\b|\blost\b`)
 	// frame matches the lines of a stack trace, and the source code that some runtimes print with one.
-	frame = regexp.MustCompile(`^(\s+\S|node:\S*:\d+$|(file:/)?/\S*:\d+$|Traceback \(|During handling of|The above exception|` +
-		`\(Background on this error|Emitted 'error' event)`)
+	frame = regexp.MustCompile(`^(\s+\S|node:\S*:\d+$|(file:/)?/\S*:\d+$|Traceback \(|During handling of|` +
+		`The above exception|\(Background on this error|Emitted 'error' event)`)
 	variable = regexp.MustCompile(`(?i)[0-9a-f]*[0-9][0-9a-f]*`)
 	colour   = regexp.MustCompile("\x1b\\[[0-9;]*m")
 )

@@ -19,7 +19,8 @@ func roundOf(id, outcomes string) requests.Round {
 
 // The first request fills a cart, and the second one turns it into an order with two items.
 func TestBounds(t *testing.T) {
-	carts, orders, items, recent := Place{Name: "carts"}, Place{Name: "orders"}, Place{Name: "items"}, Place{Name: "recent"}
+	carts, orders := Place{Name: "carts"}, Place{Name: "orders"}
+	items, recent := Place{Name: "items"}, Place{Name: "recent"}
 	expected := Learn([]requests.Round{roundOf("a", "s"), roundOf("b", "ss"), roundOf("c", "ss")}, Found{
 		"a": {carts: 1, Place{Name: "cache", Expires: true}: 1},
 		"b": {orders: 1, items: 2, recent: 1}, "c": {orders: 1, items: 2},
