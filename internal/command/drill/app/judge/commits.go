@@ -94,7 +94,10 @@ func (b *Baseline) commitOf(c *Chain, w Write, request int) Commit {
 	case w.Database == naming.Redis && !enqueues && !exists, place.Expires:
 	default:
 		commit.Doubles = b.Habits[w.User].Writes[w.Name].Accumulates
-		commit.Loses = (!commit.Job || !marked) &&
+		// Beside its rows, an app keeps caches and statistics in Redis, and rightly goes on without them.
+		beside := w.Database == naming.Redis && !enqueues && !marks.IsQueue(w.Name) &&
+			slices.ContainsFunc(c.Caused, func(other Write) bool { return other.User == User{w.App, naming.Postgres} })
+		commit.Loses = (!commit.Job || !marked) && !beside &&
 			!slices.Contains(strings.Fields("DEL UNLINK EVAL FCALL LTRIM XTRIM"), verbOf(w.Name))
 	}
 	return commit

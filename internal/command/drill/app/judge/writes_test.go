@@ -275,6 +275,23 @@ func TestLearnCommits_DropsWhatIsNoWriteOfTheRequest(t *testing.T) {
 	require.Equal(t, []Commit{{Write: order, Count: 1, Doubles: true, Loses: true, Job: true}}, b.Chains[0].Commits)
 }
 
+func TestLearnCommits_LetsAnAppSkipACacheBesideItsRows(t *testing.T) {
+	losing := func(all uses) (names []string) {
+		b := baselineOf(all, nil)
+		b.Places = []marks.Place{key("generation"), key("mails")}
+		b.LearnCommits(&b.Chains[0], alone(all))
+		for _, c := range b.Chains[0].Commits {
+			if c.Loses {
+				names = append(names, c.Name)
+			}
+		}
+		return names
+	}
+	redis := busy("SET generation", "LPUSH mails")
+	require.Equal(t, []string{"LPUSH mails", "SET generation"}, losing(uses{apiRedis: redis}))
+	require.Equal(t, []string{"INSERT orders", "LPUSH mails"}, losing(uses{api: busy("INSERT orders"), apiRedis: redis}))
+}
+
 func TestLearnCommits_DropsTheTimeOfTheLastVisit(t *testing.T) {
 	for statement, judged := range map[string]int{
 		"UPDATE users SET last_login_at=now() WHERE id=$1":            0,
