@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -26,6 +27,15 @@ func TestDrillApp_FindsReportedDefects(t *testing.T) {
 			}
 		})
 	}
+}
+
+// No fault that meets one request at a time shows this defect.
+func TestDrill_FindsAnErrorThatEndsOtherTransactions(t *testing.T) {
+	slow(t)
+	app, err := rig.ReadApp("peewee-lost", "testdata/reports/peewee-lost")
+	require.NoError(t, err)
+	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"reset"}, Limit: 10 * time.Second})
+	require.Contains(t, findingsOf(found.Apps...), "lost ignored-error")
 }
 
 // The apps without finds in their case.yaml are correct. They run beside the others.

@@ -51,27 +51,49 @@ func (r *Run) tryAim(ctx context.Context, job task, group judge.Group) (*trial, 
 		return t, err
 	}
 	defer t.load.finish(0)
-	scene, addresses := r.observer.present()
-	aim := tap.Aim{ID: job.apps[0], Write: job.Write, Moment: job.Moment, Clients: addresses[job.apps[0]]}
-	order := tap.Order{Action: tap.AimAt, Pod: scene.leader(job.Database).UID, Database: job.Database, Aim: &aim}
-	if _, err := r.stage.Order(order); err != nil {
-		return nil, fmt.Errorf("aim the fault: %w", err)
-	}
-	if err := r.sendUntilCut(ctx, t); err != nil {
+	if err := r.whileAimed(job, func() error { return r.sendUntilCut(ctx, t) }); err != nil {
 		return nil, err
-	}
-	aim = tap.Aim{ID: aim.ID}
-	if _, err := r.stage.Order(order); err != nil {
-		return nil, fmt.Errorf("undo the fault: %w", err)
 	}
 	if _, hit := t.Cut(); !hit {
 		return voidTrial(job.Case, job.apps, "it did not send "+job.Write+" again", false), nil
 	}
 	r.startLoad(ctx, &t.load, group.Chains, t.series, 0)
+	if job.Moment == tap.InTransaction && t.Single != nil { // the error of one transaction can end those beside it
+		if err := r.whileAimed(job, func() error { return r.sendAtOnce(ctx, t) }); err != nil {
+			return nil, err
+		}
+	}
+
 	if err := r.awaitRecovery(ctx, t); err != nil {
 		return nil, err
 	}
 	return t, r.conclude(ctx, []*trial{t})
+}
+
+// whileAimed does something while the fault waits for its write.
+func (r *Run) whileAimed(job task, do func() error) error {
+	scene, addresses := r.observer.present()
+	aim := tap.Aim{ID: job.apps[0], Write: job.Write, Moment: job.Moment, Clients: addresses[job.apps[0]]}
+	order := tap.Order{Action: tap.AimAt, Pod: scene.leader(job.Database).UID, Database: job.Database, Aim: &aim}
+	if _, err := r.stage.Order(order); err != nil {
+		return fmt.Errorf("aim the fault: %w", err)
+	}
+	if err := do(); err != nil {
+		return err
+	}
+	aim = tap.Aim{ID: aim.ID}
+	if _, err := r.stage.Order(order); err != nil {
+		return fmt.Errorf("undo the fault: %w", err)
+	}
+	return nil
+}
+
+// sendAtOnce sends as many rounds as can run at once, and no others until they have ended.
+func (r *Run) sendAtOnce(ctx context.Context, t *trial) error {
+	t.load.paused.Store(true)
+	defer t.load.paused.Store(false)
+	t.load.burst()
+	return r.awaitBurst(ctx, []*trial{t})
 }
 
 // sendUntilCut sends one round at a time until the fault has met its write. If one chain leads to that write, the

@@ -91,15 +91,23 @@ func (r *Run) fillPools(ctx context.Context, job task, trials []*trial) error {
 	}
 	// This stall only makes the pools grow: it holds new connections at their login.
 	err := burst(fillTime / 2)
-	for end := time.Now().Add(growTime); err == nil && time.Now().Before(end) &&
-		slices.ContainsFunc(trials, func(t *trial) bool { return t.load.busy() }); {
-		_, err = r.observer.watch(ctx, pollInterval)
+	if err == nil {
+		err = r.awaitBurst(ctx, trials)
 	}
 	if err == nil {
 		err = burst(requestTimeout) // the reset ends it
 	}
 	if err == nil {
 		_, err = r.observer.watch(ctx, fillTime)
+	}
+	return err
+}
+
+// awaitBurst waits until the rounds of some paused loads have ended, at most for growTime.
+func (r *Run) awaitBurst(ctx context.Context, trials []*trial) (err error) {
+	for end := time.Now().Add(growTime); err == nil && time.Now().Before(end) &&
+		slices.ContainsFunc(trials, func(t *trial) bool { return t.load.busy() }); {
+		_, err = r.observer.watch(ctx, pollInterval)
 	}
 	return err
 }
