@@ -16,6 +16,8 @@ type Baseline struct {
 	Places []marks.Place
 	// Logs has the lines of each app.
 	Logs map[string][]string
+	// Connected are the users that had connections before the drill, also to a database that it leaves out.
+	Connected []User
 	// Proxied are the apps whose connections pass a proxy on their way to the cluster.
 	Proxied []string
 	// ReadHostsOnce are the users whose resolver would follow DNS, but does not see a change of /etc/hosts.

@@ -95,12 +95,20 @@ func (b *Baseline) commitOf(c *Chain, w Write, request int) Commit {
 	default:
 		commit.Doubles = b.Habits[w.User].Writes[w.Name].Accumulates
 		// Beside its rows, an app keeps caches and statistics in Redis, and rightly goes on without them.
-		beside := w.Database == naming.Redis && !enqueues && !marks.IsQueue(w.Name) &&
-			slices.ContainsFunc(c.Caused, func(other Write) bool { return other.User == User{w.App, naming.Postgres} })
+		beside := w.Database == naming.Redis && !enqueues && !marks.IsQueue(w.Name) && b.hasRows(c, w.App)
 		commit.Loses = (!commit.Job || !marked) && !beside &&
 			!slices.Contains(strings.Fields("DEL UNLINK EVAL FCALL LTRIM XTRIM"), verbOf(w.Name))
 	}
 	return commit
+}
+
+// hasRows reports whether a chain lets an app write to PostgreSQL, or may do so where the drill does not look.
+func (b *Baseline) hasRows(c *Chain, app string) bool {
+	u := User{app, naming.Postgres}
+	if _, watched := b.Habits[u]; !watched {
+		return slices.Contains(b.Connected, u)
+	}
+	return slices.ContainsFunc(c.Caused, func(w Write) bool { return w.User == u })
 }
 
 var (

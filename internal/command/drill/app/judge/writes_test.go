@@ -276,9 +276,9 @@ func TestLearnCommits_DropsWhatIsNoWriteOfTheRequest(t *testing.T) {
 }
 
 func TestLearnCommits_LetsAnAppSkipACacheBesideItsRows(t *testing.T) {
-	losing := func(all uses) (names []string) {
+	losing := func(all uses, connected ...User) (names []string) {
 		b := baselineOf(all, nil)
-		b.Places = []marks.Place{key("generation"), key("mails")}
+		b.Places, b.Connected = []marks.Place{key("generation"), key("mails")}, connected
 		b.LearnCommits(&b.Chains[0], alone(all))
 		for _, c := range b.Chains[0].Commits {
 			if c.Loses {
@@ -289,6 +289,7 @@ func TestLearnCommits_LetsAnAppSkipACacheBesideItsRows(t *testing.T) {
 	}
 	redis := busy("SET generation", "LPUSH mails")
 	require.Equal(t, []string{"LPUSH mails", "SET generation"}, losing(uses{apiRedis: redis}))
+	require.Equal(t, []string{"LPUSH mails"}, losing(uses{apiRedis: redis}, api), "with --database redis")
 	require.Equal(t, []string{"INSERT orders", "LPUSH mails"}, losing(uses{api: busy("INSERT orders"), apiRedis: redis}))
 }
 

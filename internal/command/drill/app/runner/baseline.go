@@ -267,7 +267,10 @@ func (r *Run) noteUnseen() {
 			r.Result.Skip("%s: --like or --database leaves it out", plan.Product(database))
 		}
 	}
-	for _, u := range r.connected {
+	for _, u := range r.baseline.Connected {
+		if r.layout.app(u.App).Unknown || !slices.Contains(r.Plan.Databases, u.Database) {
+			continue
+		}
 		if used := r.Result.App(u.App).Databases; len(used) > 0 && !slices.Contains(used, u.Database) {
 			r.Result.Skip("%s with %s: it had connections before the drill, but the requests do not lead to one", u.App,
 				plan.Product(u.Database))

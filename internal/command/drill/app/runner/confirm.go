@@ -113,6 +113,7 @@ func (r *Run) withChanges(ctx context.Context, attempts []*attempt) *Run {
 		Options: r.Options, stage: r.stage, layout: r.layout, progress: r.progress, Result: &result.Result{},
 		observer: r.observer, searcher: r.searcher, sender: r.sender, command: r.command,
 		disturbed: r.Disturbed(), unfit: map[string]string{}, quiet: true,
+		baseline: judge.Baseline{Connected: r.baseline.Connected},
 	}
 	for _, group := range r.groups {
 		at := slices.IndexFunc(attempts, func(a *attempt) bool {

@@ -58,8 +58,6 @@ type Run struct {
 	groups   []judge.Group
 	// intervals has the time between the rounds of each chain.
 	intervals []time.Duration
-	// connected are the users that had connections before the drill.
-	connected []judge.User
 
 	mu sync.Mutex
 	// disturbed has the apps whose connections the drill has reset.
@@ -144,22 +142,13 @@ func (r *Run) intercept(ctx context.Context) error {
 	if _, err := r.observer.sample(ctx); err != nil {
 		return err
 	}
-	members, order := r.observer.members(), tap.Order{Action: tap.ListSockets}
-	for _, pod := range members {
-		order.Sockets = append(order.Sockets, pod.UID)
-	}
-	answer, err := r.stage.Order(order)
-	if err != nil {
+	if err := r.findConnected(); err != nil {
 		return err
 	}
-	for _, pod := range members {
-		for _, s := range answer.Sockets[pod.UID] {
-			if (s.Port == naming.PortPostgres || s.Port == naming.PortRedis) && s.Remote != "127.0.0.1" {
-				app := r.stage.Owner(s.Remote)
-				if r.disturb(app); app != "" && !r.layout.app(app).Unknown {
-					r.connected = append(r.connected, judge.User{App: app, Database: pod.Database})
-				}
-			}
+	members := r.observer.members()
+	for _, u := range r.baseline.Connected {
+		if slices.Contains(r.Plan.Databases, u.Database) {
+			r.disturb(u.App)
 		}
 	}
 	for _, app := range r.layout.Apps {
@@ -183,6 +172,28 @@ func (r *Run) intercept(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// findConnected asks the servers of both databases which apps have connections.
+func (r *Run) findConnected() error {
+	scene, _ := r.observer.present()
+	servers := scene.pods(func(p Pod) bool { return p.Database != "" && p.IP != "" })
+	order := tap.Order{Action: tap.ListSockets}
+	for _, pod := range servers {
+		order.Sockets = append(order.Sockets, pod.UID)
+	}
+	answer, err := r.stage.Order(order)
+	for _, pod := range servers {
+		for _, s := range answer.Sockets[pod.UID] {
+			if (s.Port != naming.PortPostgres && s.Port != naming.PortRedis) || s.Remote == "127.0.0.1" {
+				continue
+			}
+			if app := r.stage.Owner(s.Remote); app != "" {
+				r.baseline.Connected = append(r.baseline.Connected, judge.User{App: app, Database: pod.Database})
+			}
+		}
+	}
+	return err
 }
 
 // collect adds the outcomes of all trials to the result.

@@ -29,8 +29,9 @@ func TestNoteUnseen_NamesWhatNoFaultWillTest(t *testing.T) {
 	postgres := judge.User{App: "api", Database: "postgres"}
 	r := &Run{
 		Options: Options{Plan: plan.Plan{Databases: []string{"postgres", "redis"}}, File: &requests.File{}},
-		Result:  &result.Result{}, connected: []judge.User{postgres, {App: "api", Database: "redis"}},
+		Result:  &result.Result{},
 	}
+	r.baseline.Connected = []judge.User{postgres, {App: "api", Database: "redis"}}
 	r.Result.App("api").Databases = []string{"postgres"}
 	r.baseline.Habits = map[judge.User]judge.Habits{postgres: {Seldom: []string{"SELECT * FROM outbox"}}}
 	r.noteUnseen()
