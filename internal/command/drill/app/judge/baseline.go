@@ -35,6 +35,8 @@ type Chain struct {
 	// Caused are the writes that each round leads to, and Commits those among them that are judged by their number.
 	Caused  []Write
 	Commits []Commit
+	// Skippable are the writes to Redis that are taken for a cache, so that their loss is no finding.
+	Skippable []Write
 	// Expected says where each mark lands, and Paths by which steps.
 	Expected marks.Expected
 	Paths    map[marks.Slot]Path

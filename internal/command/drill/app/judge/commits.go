@@ -96,6 +96,9 @@ func (b *Baseline) commitOf(c *Chain, w Write, request int) Commit {
 		commit.Doubles = b.Habits[w.User].Writes[w.Name].Accumulates
 		// Beside its rows, an app keeps caches and statistics in Redis, and rightly goes on without them.
 		beside := w.Database == naming.Redis && !enqueues && !marks.IsQueue(w.Name) && b.hasRows(c, w.App)
+		if beside {
+			c.Skippable = append(c.Skippable, w)
+		}
 		commit.Loses = (!commit.Job || !marked) && !beside &&
 			!slices.Contains(strings.Fields("DEL UNLINK EVAL FCALL LTRIM XTRIM"), verbOf(w.Name))
 	}

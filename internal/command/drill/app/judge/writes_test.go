@@ -285,6 +285,7 @@ func TestLearnCommits_LetsAnAppSkipACacheBesideItsRows(t *testing.T) {
 				names = append(names, c.Name)
 			}
 		}
+		require.Equal(t, !slices.Contains(names, "SET generation"), len(b.Chains[0].Skippable) == 1)
 		return names
 	}
 	redis := busy("SET generation", "LPUSH mails")

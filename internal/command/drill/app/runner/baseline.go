@@ -238,6 +238,9 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 	for _, place := range unstable {
 		r.Result.Skip("the %s: equal requests leave different numbers of marks there", place)
 	}
+	for _, w := range chain.Skippable {
+		r.Result.Skip("%s: a lost %s; without a {{$uuid}}, it is taken for a cache", w.App, w.Name)
+	}
 	travels := slices.ContainsFunc(slices.Collect(maps.Values(chain.Paths)), func(p judge.Path) bool { return len(p) > 0 })
 	uses := slices.ContainsFunc(r.baseline.Users(), func(u judge.User) bool {
 		return slices.Contains(chain.Drives, u.App)
