@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 )
 
@@ -27,6 +28,8 @@ type App struct {
 	Worker []string `json:"worker"`
 	// Environment replaces variables. SPACE and NUMBER stand for its databases of PostgreSQL and Redis.
 	Environment map[string]string `json:"environment"`
+	// Limit is for an app that needs more time to recover than a test gives by default.
+	Limit metav1.Duration `json:"limit"`
 	// Source is the report that it rebuilds, with its Library, what it says, and what sets it off.
 	Source  string `json:"source"`
 	Library string `json:"library"`

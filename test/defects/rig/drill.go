@@ -23,7 +23,7 @@ type Options struct {
 	// Kinds and Database limit the plan as their flags do.
 	Kinds    []string
 	Database string
-	// Limit is 15 s if it is 0.
+	// Limit is 15 s if it is 0. The limit of the app overrides it.
 	Limit     time.Duration
 	Libraries []advice.Library
 }
@@ -34,7 +34,8 @@ func (r *Rig) Drill(t *testing.T, o Options) *result.Result {
 	file := filepath.Join(t.TempDir(), "orders.http")
 	require.NoError(t, os.WriteFile(file, []byte(r.app.Requests("app")), 0o644))
 	options, err := app.Options{
-		Choice: plan.Choice{Kinds: o.Kinds, Database: o.Database}, Requests: file, Limit: cmp.Or(o.Limit, 15*time.Second),
+		Choice: plan.Choice{Kinds: o.Kinds, Database: o.Database}, Requests: file,
+		Limit: cmp.Or(r.app.Limit.Duration, o.Limit, 15*time.Second),
 	}.Check()
 	require.NoError(t, err)
 	if options.Libraries = o.Libraries; o.Database == "" {

@@ -33,27 +33,7 @@ advice:
     versions: ">=5.4.2"
     tested: 5.11.1
     source: https://github.com/redis/ioredis/blob/main/lib/redis/RedisOptions.ts
-    fix: set socketTimeout without resending, but not for subscribers and blocking reads
-    code: |2
-      - const redis = new Redis(process.env.REDIS_URL);
-      - const subscriber = redis.duplicate({ keepAlive: 5000 });
-      - const blocking = redis.duplicate({ keepAlive: 5000 });
-      + const redis = new Redis(process.env.REDIS_URL, {
-      +   socketTimeout: 10000,
-      +   maxRetriesPerRequest: 0, // or each write that times out is sent again
-      + });
-      + const waiting = { keepAlive: 5000, socketTimeout: undefined, maxRetriesPerRequest: null };
-      + const subscriber = redis.duplicate(waiting);
-      + const blocking = redis.duplicate(waiting);
-    timeout: 10s
-    price: >-
-      commands now fail while Redis is away or silent for 10 s, and a failed write may have been stored. Before ioredis
-      6, the timer of a lost connection can close the next one once
-  - cause: no-keepalive
-    versions: ">=5.4.2"
-    tested: 5.11.1
-    source: https://github.com/redis/ioredis/blob/main/lib/redis/RedisOptions.ts
-    fix: set keepAlive for subscribers and blocking reads, and socketTimeout for the other connections
+    fix: set socketTimeout without resending. Subscribers and blocking reads get keepAlive instead
     code: |2
       - const redis = new Redis(process.env.REDIS_URL);
       - const subscriber = redis.duplicate();
@@ -69,3 +49,15 @@ advice:
     price: >-
       commands now fail while Redis is away or silent for 10 s, and a failed write may have been stored. Before ioredis
       6, the timer of a lost connection can close the next one once
+  - cause: no-keepalive
+    versions: ">=5"
+    tested: 5.11.1
+    source: https://github.com/redis/ioredis/blob/main/lib/redis/RedisOptions.ts
+    fix: set keepAlive for subscribers and blocking reads. Do not give them socketTimeout
+    code: |2
+      - const subscriber = new Redis(process.env.REDIS_URL);
+      - const blocking = new Redis(process.env.REDIS_URL);
+      + const subscriber = new Redis(process.env.REDIS_URL, { keepAlive: 5000 });
+      + const blocking = new Redis(process.env.REDIS_URL, { keepAlive: 5000 });
+    timeout: 10s
+    price: a network outage of 10 s can now end these connections; messages are lost until they are back

@@ -37,7 +37,9 @@ advice:
     source: https://github.com/redis/node-redis/blob/master/packages/client/lib/client/socket.ts
     fix: connect again when PING gets no answer. Do not use socketTimeout, which each write restarts
     code: |2
-        const client = createClient({ url: process.env.REDIS_URL, socket });
+      - const client = createClient({ url: process.env.REDIS_URL });
+      + const socket = { keepAliveInitialDelay: 5000 }; // for subscribers and blocking reads
+      + const client = createClient({ url: process.env.REDIS_URL, socket });
       + const watchdog = setInterval(() => {
       +   if (!client.isReady) return;
       +   client.destroy();
@@ -52,18 +54,10 @@ advice:
     versions: ">=5"
     tested: 6.4.0
     source: https://github.com/redis/node-redis/blob/master/docs/client-configuration.md
-    fix: start TCP keepalives after 5 s, and connect again when PING gets no answer
+    fix: start TCP keepalives after 5 s
     code: |2
       - const client = createClient({ url: process.env.REDIS_URL });
-      + const socket = { keepAliveInitialDelay: 5000 }; // for subscribers and blocking reads
+      + const socket = { keepAliveInitialDelay: 5000 }; // duplicate() passes it on
       + const client = createClient({ url: process.env.REDIS_URL, socket });
-      + const watchdog = setInterval(() => {
-      +   if (!client.isReady) return;
-      +   client.destroy();
-      +   client.connect().catch(() => {});
-      + }, 10000).unref();
-      + setInterval(() => client.ping().then(() => watchdog.refresh(), () => {}), 1000).unref();
     timeout: 10s
-    price: >-
-      commands now fail when Redis is silent for 10 s, and a failed write may have been stored; give blocking reads
-      their own client without the watchdog
+    price: a network outage of 10 s can now end these connections; messages are lost until they are back

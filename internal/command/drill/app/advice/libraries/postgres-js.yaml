@@ -13,18 +13,16 @@ advice:
     versions: ">=4.1"
     tested: 4.3.0
     source: https://github.com/porsager/postgres#canceling-queries-in-progress
-    parameters: query_timeout=10&cancel_timeout=2
+    parameters: query_timeout=10&cancel_timeout=2&keep_alive=5
     timeout: 12s
     price: queries that take 10 s now fail; give migrations and reports their own URL
   - cause: no-keepalive
-    versions: ">=4.1"
+    versions: ">=3.4"
     tested: 4.3.0
     source: https://github.com/porsager/postgres#all-postgres-options
-    parameters: keep_alive=5&query_timeout=10&cancel_timeout=2
-    timeout: 12s
-    price: >-
-      queries that take 10 s now fail; give migrations and reports their own URL. Notifications between two connections
-      are lost, so read the current state in the onlisten callback
+    parameters: keep_alive=5
+    timeout: 10s
+    price: a network outage of 10 s can now end the connections; read the current state in the onlisten callback
   - cause: unhandled-error
     versions: ">=3.4 <4"
     tested: 3.4.11
@@ -39,23 +37,8 @@ advice:
   - cause: no-timeout
     versions: ">=3 <4.1"
     tested: 3.4.11
-    source: https://github.com/porsager/postgres#canceling-queries-in-progress
-    fix: upgrade to postgres.js 4.1 or later, and set its query_timeout
-    code: |2
-      - "postgres": "3.4.11"
-      + "postgres": "4.3.0"
-      ...
-      - const sql = postgres(process.env.DATABASE_URL);
-      + const sql = postgres(process.env.DATABASE_URL, { query_timeout: 10, cancel_timeout: 2 });
-    timeout: 12s
-    price: >-
-      queries that take 10 s now fail; give migrations and reports their own pool. Outside UTC, version 4 shifts the
-      values of timestamp and date columns; read "Upgrading from v3" first
-  - cause: no-keepalive
-    versions: ">=3 <4.1"
-    tested: 3.4.11
     source: https://github.com/porsager/postgres#all-postgres-options
-    fix: lower keep_alive for the listener, and upgrade to postgres.js 4.1 or later for query_timeout
+    fix: upgrade to postgres.js 4.1 or later, set its query_timeout, and lower keep_alive for listeners
     code: |2
       - "postgres": "3.4.11"
       + "postgres": "4.3.0"

@@ -1,15 +1,11 @@
 import com.sun.net.httpserver.HttpServer;
 import io.lettuce.core.RedisClient;
-import io.lettuce.core.api.StatefulRedisConnection;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executors;
 
-/** As in Lettuce's manual, all threads share one connection. A transaction has its own. */
+/** Each request has its own connection with a timeout. Only the subscription hangs. */
 public class App {
-    static StatefulRedisConnection<String, String> connection;
-
     static void order(RedisClient client, String id) {
-        connection.sync().rpush("orders", id);
         try (var own = client.connect()) {
             own.sync().multi();
             own.sync().rpush("items", id);
@@ -20,7 +16,7 @@ public class App {
 
     public static void main(String[] arguments) throws Exception {
         var client = RedisClient.create(System.getenv("REDIS_URL"));
-        connection = client.connect();
+        client.connectPubSub().sync().subscribe("prices");
 
         var server = HttpServer.create(new InetSocketAddress(3000), 0);
         server.setExecutor(Executors.newCachedThreadPool());

@@ -1,12 +1,12 @@
-// As the app above, with keepalives. Without them, the finding is about the connections that only wait.
+// As the app above, with a timeout for its commands. Only the subscriber and the blocking read hang.
 const http = require("node:http");
 const { json } = require("node:stream/consumers");
 const { setTimeout: sleep } = require("node:timers/promises");
 const Redis = require("ioredis");
 
-const redis = new Redis(process.env.REDIS_URL);
-const subscriber = redis.duplicate({ keepAlive: 5000 });
-const blocking = redis.duplicate({ keepAlive: 5000 });
+const redis = new Redis(process.env.REDIS_URL, { socketTimeout: 10000, maxRetriesPerRequest: 0 });
+const subscriber = new Redis(process.env.REDIS_URL);
+const blocking = new Redis(process.env.REDIS_URL);
 
 subscriber.subscribe("prices");
 subscriber.on("message", (channel, message) => console.log(`new price: ${message}`));

@@ -1,11 +1,16 @@
-// As the app above, with early keepalives. Without them, the finding is about the connections that only wait.
+// As the app above, with a timeout for its commands. Only the subscriber and the blocking read hang.
 import http from "node:http";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
 
-const socket = { keepAliveInitialDelay: 5000 };
-const client = createClient({ url: process.env.REDIS_URL, socket });
+const client = createClient({ url: process.env.REDIS_URL });
+const watchdog = setInterval(() => {
+  if (!client.isReady) return;
+  client.destroy();
+  client.connect().catch(() => {});
+}, 10000).unref();
+setInterval(() => client.ping().then(() => watchdog.refresh(), () => {}), 1000).unref();
 const subscriber = client.duplicate();
 const blocking = client.duplicate();
 for (const each of [client, subscriber, blocking]) {

@@ -1,0 +1,2 @@
+environment:
+  REDIS_URL: redis://cache:6379/NUMBER?timeout=5s
