@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-
 	"slices"
 	"time"
 
@@ -232,7 +231,7 @@ func (t *trial) judgeRecovered(app string) {
 			Kind: result.HalfDone, Cause: result.OpenTransaction, Evidence: result.Evidence{ServerError: nested.Message},
 			Summary: app + " commits a failed transaction together with the next one", Why: whyOpen,
 		}, t.withProcess(u, nested.Connection))
-		// An app that is waiting to connect again fails more requests than it had connections. A connection that
+	// An app that is waiting to connect again fails more requests than it had connections. A connection that
 	// was reset fails at once.
 	case t.Case.Idle && len(t.exits) == 0 && failed.failed > 0 && during.Opened <= t.resumed(u) &&
 		failed.failed <= len(last(t.Before).Uses[u].Sessions) && failed.took < 5*slowRound:
@@ -241,7 +240,27 @@ func (t *trial) judgeRecovered(app string) {
 			Summary: app + " fails requests on dead connections after the database is back",
 			Why:     "its pool still had the dead connections, and did not replace them before the requests",
 		}, t.suspect(u))
+	case t.Case.Kind == plan.ReadOnly && t.keptRefused(u):
+		t.Lucky = append(t.Lucky, app)
 	}
+}
+
+// keptRefused reports whether a user has kept a connection for a second after a write was refused on it. Then
+// something else has closed it: a limit on its age, or a pool that happened to shrink.
+func (t *trial) keptRefused(u User) bool {
+	since := map[uint16]time.Time{}
+	for _, sample := range slices.Concat(t.During, t.After) {
+		for _, s := range sample.Uses[u].Sessions {
+			switch first, known := since[s.Port]; {
+			case !s.Refused:
+			case !known:
+				since[s.Port] = sample.At
+			case sample.At.Sub(first) >= time.Second:
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // resumed counts the connections with a duty when the database was back. They are not those of a pool.

@@ -118,7 +118,22 @@ func TestJudge_TellsAMissingTimeoutFromAPoolOfDeadConnections(t *testing.T) {
 		u.Sessions[0].Port, u.Sessions[0].Duties = 2, []string{"BZPOPMIN jobs"}
 	}), worker: working}
 	require.Contains(t, Judge(b, r).Findings["api"][0].Why, "no timeout has closed", "only its blocking read has one")
+}
 
+func TestJudge_DoubtsThePassOfAnAppThatKeptARefusedConnection(t *testing.T) {
+	refused := busy().refused("25006").with(func(u *Use) { u.Sessions[0].Refused = true })
+	connecting := busy().with(func(u *Use) { u.Opened = 1 })
+	for keptSamples, want := range map[int][]string{1: nil, 8: {"api"}} {
+		b := apiWithWorker()
+		r := recordOf(b, plan.Case{Kind: plan.ReadOnly, Database: "postgres"}, normal, normal, times(60, 201))
+		r.During[0].Uses = uses{api: connecting, worker: connecting}
+		for i := range keptSamples {
+			r.After[i].Uses = uses{api: refused, worker: working}
+		}
+		o := Judge(b, r)
+		require.Equal(t, "api passed; worker passed", verdicts(o))
+		require.Equal(t, want, o.Lucky)
+	}
 }
 
 func TestJudge_DoesNotBlameSlowRequestsThatFailNowAndThen(t *testing.T) {

@@ -200,6 +200,7 @@ func (r *Run) possible(t task, earlier []*trial, drops func(string, []*trial) bo
 }
 
 // tryWithRetry tries a fault for all connections. Apps that another one has hidden get it again, without that one.
+// So do those that may have passed by chance.
 func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*trial, error) {
 	if t.Kind == plan.Stall && t.Outage == 0 {
 		t.Outage = plan.ShortestStall
@@ -218,8 +219,10 @@ func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*tr
 	again := task{Case: t.Case}
 	for _, one := range trials {
 		if !t.Kind.Real() && len(one.outcome.Hidden) < len(one.Apps) {
-			one.retried, again.apps = one.outcome.Hidden, append(again.apps, one.outcome.Hidden...)
+			one.retried = one.outcome.Hidden
 		}
+		one.retried = slices.Concat(one.retried, one.outcome.Lucky)
+		again.apps = append(again.apps, one.retried...)
 	}
 	if err == nil && len(again.apps) > 0 {
 		var more []*trial

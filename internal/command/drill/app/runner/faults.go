@@ -24,6 +24,8 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 	pace := slices.Max(append([]time.Duration{roundInterval}, r.intervals...))
 	start := func() {
 		for _, t := range trials {
+			// Rounds that overlap make a pool open a good connection, which can push out the demoted one by chance.
+			t.load.serial = job.Kind == plan.ReadOnly
 			r.startLoad(ctx, &t.load, t.Group.Chains, t.series, map[plan.Kind]time.Duration{plan.Stall: job.Outage}[job.Kind])
 		}
 	}

@@ -38,6 +38,8 @@ type load struct {
 	begins []func()
 	// paused is set while only bursts begin rounds.
 	paused atomic.Bool
+	// serial is set if a round waits for the one before it, unless that hangs.
+	serial bool
 }
 
 // burst begins as many rounds as can run at once.
@@ -45,6 +47,17 @@ func (l *load) burst() {
 	for _, begin := range slices.Repeat(l.begins, maxRounds) {
 		begin()
 	}
+}
+
+// hangTime is how long a serial load waits for a round.
+const hangTime = 2 * time.Second
+
+// due reports whether a chain may begin its next round.
+func (l *load) due(chain int, now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	latest := l.rounds[chain][len(l.rounds[chain])-1]
+	return !l.paused.Load() && (!l.serial || !latest.End.IsZero() || now.Sub(latest.Start) > hangTime)
 }
 
 // busy reports whether a round is running.
@@ -103,7 +116,7 @@ func (r *Run) startLoad(ctx context.Context, l *load, chains []int, series int, 
 		begin()
 		l.running.Go(func() {
 			for sleep.For(starting, r.intervals[chain]) == nil {
-				if !l.paused.Load() {
+				if l.due(chain, time.Now()) {
 					begin()
 				}
 			}
