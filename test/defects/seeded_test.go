@@ -84,6 +84,18 @@ func TestDrill_FindsEachSeededDefect(t *testing.T) {
 	}
 }
 
+// Most of the time, this app has no connection that a fault could meet.
+func TestDrill_FindsAHangWithoutAPool(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app, err := rig.ReadApp("no-pool", "testdata/libraries/psycopg", "testdata/libraries/psycopg/no-pool")
+	require.NoError(t, err)
+	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"silence"}, Libraries: advice.Libraries()})
+	require.Equal(t, []string{"hung no-timeout"}, findingsOf(found.Apps...))
+	require.Equal(t, "BEGIN", found.Apps[0].Findings[0].Statement)
+	require.Equal(t, result.Confirmed, found.Apps[0].Findings[0].Confidence)
+}
+
 func TestDrill_PassesTheSeededAppsWithoutADefect(t *testing.T) {
 	wanted(t)
 	t.Parallel()

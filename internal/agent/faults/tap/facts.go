@@ -36,6 +36,8 @@ type Connection struct {
 	State  State  `json:"state"`
 	// Waiting is set while a request has no reply.
 	Waiting bool `json:"waiting,omitempty"`
+	// LoggingIn is set until PostgreSQL is ready for the first statement.
+	LoggingIn bool `json:"loggingIn,omitempty"`
 	// Refused is set if its server has refused a write as read-only, and has taken none since.
 	Refused bool `json:"refused,omitempty"`
 	// Transaction is the number of the open one among those of this connection, or 0.

@@ -12,7 +12,7 @@ type faults struct {
 	// Until refuseUntil, new connections are reset. Until replicaUntil, they lead to replica.
 	refuseUntil, replicaUntil time.Time
 	replica                   string
-	// stalled is closed at the end of a stall.
+	// stalled is closed at the end of a stall, and is nil without one.
 	stalled chan struct{}
 	// except are the clients that these faults leave alone.
 	except []string
@@ -44,8 +44,9 @@ func (t *Tap) cutAll(which func(*link) bool) {
 func (t *Tap) Reset(outage time.Duration, except []string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.refuseUntil, t.except, t.stalled = t.Now().Add(outage), except, nil
+	t.refuseUntil, t.except = t.Now().Add(outage), except
 	t.cutAll(t.meets)
+	t.endStall()
 }
 
 // Release resets the connections from addresses that have turned out to be no clients.
@@ -84,24 +85,41 @@ func (t *Tap) Silence(except []string) (clients []netip.AddrPort) {
 		l.closeServer()
 		clients = append(clients, l.peer)
 	}
+	t.endStall()
 	return clients
 }
 
 // Stall holds the requests of all clients but the exceptions for a time, as a busy server does. The server then gets
-// them, also those of a client that has given up.
+// them, also those of a client that has given up. Logins to PostgreSQL pass.
 func (t *Tap) Stall(duration time.Duration, except []string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.endStall()
 	stalled := make(chan struct{})
 	t.stalled, t.except = stalled, except
-	time.AfterFunc(duration, func() { close(stalled) })
+	time.AfterFunc(duration, func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		if t.stalled == stalled {
+			t.endStall()
+		}
+	})
+}
+
+// endStall lets the requests of a stall go on. The caller holds the lock.
+func (f *faults) endStall() {
+	if f.stalled != nil {
+		close(f.stalled)
+		f.stalled = nil
+	}
 }
 
 func (t *Tap) awaitStall(l *link) {
 	t.mu.Lock()
-	stalled, meets := t.stalled, t.meets(l)
+	stalled := t.stalled
+	held := stalled != nil && t.meets(l) && !l.describe().LoggingIn
 	t.mu.Unlock()
-	if stalled != nil && meets {
+	if held {
 		<-stalled
 	}
 }
@@ -148,6 +166,7 @@ func (t *Tap) aims(l *link, write string, moment Moment, fire bool) bool {
 func (t *Tap) Heal() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.endStall()
 	t.faults = faults{}
 	t.cutAll(func(l *link) bool { return l.state != Live })
 }

@@ -32,7 +32,7 @@ type postgres struct {
 
 // batch is what the client sends until a Sync, or a simple query.
 type batch struct {
-	begun bool
+	begun, login bool
 	// pending are the statements without an answer.
 	pending []*execution
 	// commits is the name of the transaction that it is to commit.
@@ -43,7 +43,7 @@ type batch struct {
 func newPostgres() *postgres {
 	return &postgres{
 		prepared: map[string]statement{}, portals: map[string]execution{}, next: &batch{},
-		sent: []*batch{{}}, // the login ends with a ReadyForQuery, too
+		sent: []*batch{{login: true}}, // the login ends with a ReadyForQuery, too
 	}
 }
 
@@ -284,6 +284,7 @@ func (p *postgres) describe(c *Connection) {
 	defer p.mu.Unlock()
 	p.session.describe(c)
 	c.Waiting = len(p.sent) > 0 || p.next.begun
+	c.LoggingIn = len(p.sent) > 0 && p.sent[0].login
 }
 
 func (p *postgres) blocks() bool {

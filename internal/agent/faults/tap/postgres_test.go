@@ -191,3 +191,14 @@ func TestStream_HoldsOnlyTheEndOfALargeMessage(t *testing.T) {
 	require.NoError(t, s.flush())
 	require.True(t, bytes.Equal(data, passed.Bytes()))
 }
+
+func TestDescribe_TellsALoginFromAStatement(t *testing.T) {
+	var c Connection
+	p := newPostgres()
+	p.describe(&c)
+	require.True(t, c.LoggingIn)
+	exchange(t, p, idle, query(""))
+	p.describe(&c)
+	require.True(t, c.Waiting)
+	require.False(t, c.LoggingIn)
+}

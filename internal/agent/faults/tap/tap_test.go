@@ -103,6 +103,26 @@ func TestSilence_ShowsWhichClientsWait(t *testing.T) {
 	require.EqualValues(t, 1, count.Load())
 }
 
+func TestSilence_EndsAStallAndDropsWhatItHeld(t *testing.T) {
+	server, count := serve(t, ":1\r\n")
+	tap, connect := open(t, server)
+	tap.Stall(time.Hour, nil)
+	held := connect()
+	_, err := fmt.Fprint(held, "INCR visits\r\n")
+	require.NoError(t, err)
+	require.Eventually(t, func() bool {
+		open := tap.Read().Connections
+		return len(open) == 1 && open[0].Waiting
+	}, time.Minute, time.Millisecond)
+
+	tap.Silence(nil)
+	require.NoError(t, held.Close())
+	require.Eventually(t, func() bool { return len(tap.Read().Connections) == 0 }, time.Minute, time.Millisecond)
+	_, err = ask(connect(), "PING")
+	require.NoError(t, err)
+	require.EqualValues(t, 1, count.Load())
+}
+
 func TestDemote_LeavesNewConnectionsOnTheReplica(t *testing.T) {
 	server, _ := serve(t, ":1\r\n")
 	replica, _ := serve(t, "-READONLY You can't write against a read only replica.\r\n")
@@ -138,10 +158,7 @@ func TestDemote_UnblocksABlockingRead(t *testing.T) {
 func TestStall_CarriesOutWhatItsClientHasGivenUp(t *testing.T) {
 	server, _ := serve(t, ":1\r\n")
 	tap, connect := open(t, server)
-	stalled := make(chan struct{})
-	tap.mu.Lock()
-	tap.stalled = stalled
-	tap.mu.Unlock()
+	tap.Stall(time.Hour, nil)
 	c := connect()
 	_, err := fmt.Fprint(c, "INCR visits\r\n")
 	require.NoError(t, err)
@@ -151,7 +168,7 @@ func TestStall_CarriesOutWhatItsClientHasGivenUp(t *testing.T) {
 		require.Empty(t, facts.Clients["127.0.0.1"].Writes)
 		return len(facts.Connections) == 1 && facts.Connections[0].Waiting
 	}, time.Minute, time.Millisecond)
-	close(stalled)
+	tap.Heal()
 	require.Eventually(t, func() bool { return len(tap.Read().Clients["127.0.0.1"].Writes) == 1 },
 		time.Minute, time.Millisecond)
 }

@@ -70,6 +70,19 @@ type Sample struct {
 	Processes map[string]Process
 }
 
+// HasStatement reports whether a database owes some apps the answer to a statement, and none of them is logging in.
+func (s Sample) HasStatement(apps []string, database string) (has bool) {
+	for _, app := range apps {
+		for _, session := range s.Uses[User{app, database}].Sessions {
+			if session.LoggingIn {
+				return false
+			}
+			has = has || session.Waiting && !slices.Contains(session.Duties, session.Last)
+		}
+	}
+	return has
+}
+
 // Sum returns what a user has done in some samples.
 func Sum(samples []Sample, u User) (sum tap.Activity) {
 	for _, s := range samples {

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"net/http"
@@ -224,6 +225,8 @@ func (t *trial) judgeRecovered(app string) {
 		t.void(app, "it sent no queries", false)
 	case t.Case.Kind == plan.ReadOnly && during.Opened == 0:
 		t.void(app, "it did not connect while the name led to the demoted server", false)
+	case t.Case.Kind == plan.Silence && len(last(t.Before).Uses[u].Sessions) == 0 && !t.waited(u):
+		t.void(app, "it had no open connection at that moment", false)
 	case t.Case.Kind == plan.Stall && !t.waited(u):
 		t.void(app, "no statement of it met the stall", false)
 	case nested.Count > 0 && h.Errors[tap.NestedBegin].Count == 0:
@@ -275,23 +278,28 @@ func (t *trial) waited(u User) bool {
 	})
 }
 
-// Timeout returns the longest time for which an app has waited on a silent connection before it closed it.
+// Timeout returns the longest time for which an app has waited on a silent connection before it closed it. The wait
+// can have begun before the silence.
 func Timeout(r *Record) (longest time.Duration) {
+	type wait struct {
+		since  time.Time
+		silent bool
+	}
 	for _, app := range r.Apps {
-		since := map[uint16]time.Time{}
+		var before map[uint16]wait
 		for _, sample := range slices.Concat(r.During, r.After) {
-			waiting := map[uint16]time.Time{}
+			now := map[uint16]wait{}
 			for _, s := range sample.Uses[User{app, r.Case.Database}].Sessions {
-				if s.State == tap.Silent && s.Waiting && len(s.Duties) == 0 {
-					waiting[s.Port] = choose(since[s.Port].IsZero(), sample.At, since[s.Port])
+				if s.Waiting && len(s.Duties) == 0 {
+					now[s.Port] = wait{cmp.Or(before[s.Port].since, sample.At), s.State == tap.Silent}
 				}
 			}
-			for port, began := range since {
-				if waiting[port].IsZero() {
-					longest = max(longest, sample.At.Sub(began))
+			for port, w := range before {
+				if _, goesOn := now[port]; w.silent && !goesOn {
+					longest = max(longest, sample.At.Sub(w.since))
 				}
 			}
-			since = waiting
+			before = now
 		}
 	}
 	return longest

@@ -27,6 +27,10 @@ func apiWithWorker() *Baseline {
 func TestJudge_BlamesOnlyTheAppThatHasNotRecovered(t *testing.T) {
 	succeeding, failing, hanging := times(60, 201), times(60, 503), times(60, 0)
 	inTransaction := enqueuing.with(func(u *Use) { u.Sessions[0].Transaction = 7 })
+	deadLogin := func(u *Use) {
+		login := tap.Connection{Port: 2, State: tap.Silent, Waiting: true, LoggingIn: true}
+		u.Sessions = append(u.Sessions, Session{Connection: login})
+	}
 	for name, c := range map[string]struct {
 		kind     plan.Kind
 		after    uses
@@ -38,6 +42,14 @@ func TestJudge_BlamesOnlyTheAppThatHasNotRecovered(t *testing.T) {
 		"a rate limit":      {plan.Reset, uses{api: busy(), worker: waitingForJobs}, times(60, 429), "api void; worker void"},
 		"a dead connection": {
 			plan.Silence, uses{api: enqueuing.silent(true), worker: working}, succeeding, "api hung no-timeout; worker passed",
+		},
+		"a dead login": {
+			plan.Silence, uses{api: enqueuing.with(deadLogin), worker: working},
+			succeeding, "api hung no-connect-timeout; worker passed",
+		},
+		"a dead login does not hide a dead subscription": {
+			plan.Silence, uses{api: enqueuing, worker: working.silent(false).with(deadLogin)},
+			succeeding, "api passed; worker hung no-keepalive",
 		},
 		"a dead subscription": {
 			plan.Silence, uses{api: enqueuing, worker: working.silent(false)},
@@ -243,6 +255,18 @@ func TestTimeout_IsHowLongAnAppWaitsOnASilentConnection(t *testing.T) {
 		samples(back, 8*time.Second, uses{api: busy().silent(true)}), samples(back.Add(8*time.Second), time.Second, normal),
 	)}
 	require.Equal(t, 8*time.Second, Timeout(r))
+	held := busy().with(func(u *Use) { u.Sessions[0].Waiting = true })
+	r.During = samples(back.Add(-time.Second), time.Second, uses{api: held})
+	require.Equal(t, 9*time.Second, Timeout(r))
+}
+
+func TestJudge_DoesNotPassASilenceThatMetNoConnection(t *testing.T) {
+	b := apiWithWorker()
+	between := uses{api: enqueuing.with(func(u *Use) { u.Sessions = nil }), worker: working}
+	r := recordOf(b, plan.Case{Kind: plan.Silence, Database: "postgres"}, between, normal, times(60, 201))
+	require.Equal(t, "api void; worker passed", verdicts(Judge(b, r)))
+	r.During[0].Uses = uses{api: busy().silent(true)}
+	require.Equal(t, "api passed; worker passed", verdicts(Judge(b, r)))
 }
 
 func TestStreakOf_EndsAtAFailureAndWaitsForOpenRounds(t *testing.T) {

@@ -53,7 +53,7 @@ func (t *trial) symptomAt(u User, samples []Sample, did tap.Activity) *symptom {
 	hasMissing := func(s Session) bool {
 		return slices.ContainsFunc(s.Duties, func(duty string) bool { return slices.Contains(missing, duty) })
 	}
-	awaitsAnswer := func(s Session) bool { return s.State == tap.Silent && s.Waiting && !hasMissing(s) }
+	awaitsAnswer := func(s Session) bool { return s.State == tap.Silent && s.Waiting && !s.LoggingIn && !hasMissing(s) }
 	awaitsMessage := func(s Session) bool { return hasMissing(s) && (s.Waiting || !isRead(s.Duties[0])) }
 	if s, found := find(now.Sessions, awaitsAnswer); found {
 		return &symptom{
@@ -67,6 +67,13 @@ func (t *trial) symptomAt(u User, samples []Sample, did tap.Activity) *symptom {
 			weight: proven, kind: result.Hung, cause: result.NoKeepalive, session: s,
 			text: "still waits on a dead connection (" + strings.Join(s.Duties, ", ") + ")",
 			why:  "it waits for messages there, and nothing closes the connection when the server has gone",
+		}
+	}
+	if s, found := find(now.Sessions, func(s Session) bool { return s.State == tap.Silent && s.LoggingIn }); found {
+		return &symptom{
+			weight: proven, kind: result.Hung, cause: result.NoConnectTimeout, session: s,
+			text: "still waits for a login on a dead connection",
+			why:  "the server went silent during the login, and no timeout has closed the connection",
 		}
 	}
 	// A pool can hide such a connection below a good one, until two requests overlap.

@@ -33,6 +33,7 @@ type Cause string
 const (
 	NoTimeout         Cause = "no-timeout"
 	NoKeepalive       Cause = "no-keepalive"
+	NoConnectTimeout  Cause = "no-connect-timeout"
 	StaysReadOnly     Cause = "stays-read-only"
 	CachedAddress     Cause = "cached-address"
 	UnhandledError    Cause = "unhandled-error"

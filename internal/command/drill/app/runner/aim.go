@@ -92,7 +92,7 @@ func (r *Run) whileAimed(job task, do func() error) error {
 func (r *Run) sendAtOnce(ctx context.Context, t *trial) error {
 	t.load.paused.Store(true)
 	defer t.load.paused.Store(false)
-	t.load.burst()
+	t.load.burst(maxRounds)
 	return r.awaitBurst(ctx, []*trial{t})
 }
 

@@ -56,6 +56,8 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 		if err = r.fillPools(ctx, job, trials); err == nil {
 			err = r.inject(job)
 		}
+	case job.Kind == plan.Silence:
+		err = r.silence(ctx, job, trials)
 	default:
 		err = r.inject(job)
 	}
@@ -83,7 +85,7 @@ func (r *Run) fillPools(ctx context.Context, job task, trials []*trial) error {
 		job.Kind, job.Outage = plan.Stall, stall
 		err := r.inject(job)
 		for _, t := range trials {
-			t.load.burst()
+			t.load.burst(maxRounds)
 		}
 		return err
 	}
@@ -91,7 +93,7 @@ func (r *Run) fillPools(ctx context.Context, job task, trials []*trial) error {
 		t.load.paused.Store(true)
 		defer t.load.paused.Store(false)
 	}
-	// This stall only makes the pools grow: it holds new connections at their login.
+	// This stall only makes the pools grow.
 	err := burst(fillTime / 2)
 	if err == nil {
 		err = r.awaitBurst(ctx, trials)
@@ -103,6 +105,40 @@ func (r *Run) fillPools(ctx context.Context, job task, trials []*trial) error {
 		_, err = r.observer.watch(ctx, fillTime)
 	}
 	return err
+}
+
+// holdTime is the longest that the statements of a round get to reach the server before it goes silent.
+const holdTime = 1500 * time.Millisecond
+
+// silence lets the server go silent while it has a statement of each group. Otherwise chance would decide whether the
+// fault meets a login, a statement or, in an app that connects for each request, nothing.
+func (r *Run) silence(ctx context.Context, job task, trials []*trial) error {
+	for _, t := range trials {
+		t.load.paused.Store(true)
+		defer t.load.paused.Store(false)
+	}
+	if err := r.awaitBurst(ctx, trials); err != nil {
+		return err
+	}
+	hold := job
+	hold.Kind, hold.Outage = plan.Stall, requestTimeout // the silence ends it
+	if err := r.inject(hold); err != nil {
+		return err
+	}
+	for _, t := range trials {
+		t.load.burst(1)
+	}
+	for end := time.Now().Add(holdTime); time.Now().Before(end); {
+		at, err := r.observer.watch(ctx, pollInterval)
+		if err != nil {
+			return err
+		}
+		now := r.observer.between(at-1, at)[0]
+		if !slices.ContainsFunc(trials, func(t *trial) bool { return !now.HasStatement(t.Apps, job.Database) }) {
+			break
+		}
+	}
+	return r.inject(job)
 }
 
 // awaitBurst waits until the rounds of some paused loads have ended, at most for growTime.

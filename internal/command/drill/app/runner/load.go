@@ -42,9 +42,9 @@ type load struct {
 	serial bool
 }
 
-// burst begins as many rounds as can run at once.
-func (l *load) burst() {
-	for _, begin := range slices.Repeat(l.begins, maxRounds) {
+// burst begins some rounds of each chain at once.
+func (l *load) burst(rounds int) {
+	for _, begin := range slices.Repeat(l.begins, rounds) {
 		begin()
 	}
 }

@@ -1,4 +1,4 @@
-"""The pool and the notifications of psycopg's manual. The app listens again after an error."""
+"""The pool and the notifications of psycopg's manual. Only the pool has TCP timeouts, so the listener hangs."""
 
 import os
 import threading
@@ -9,7 +9,8 @@ from flask import Flask, request
 from psycopg_pool import ConnectionPool
 
 app = Flask(__name__)
-pool = ConnectionPool(os.environ["DATABASE_URL"], open=True)
+timeouts = {"keepalives_idle": 5, "keepalives_interval": 1, "tcp_user_timeout": 10000}
+pool = ConnectionPool(os.environ["DATABASE_URL"], kwargs=timeouts, open=True)
 
 
 def listen() -> None:
