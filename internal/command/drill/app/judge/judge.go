@@ -15,8 +15,8 @@ type Outcome struct {
 	Counts          map[string]result.Counts
 	// Broken are the apps that have to be restarted. Hidden are those that could not be judged because of another one.
 	Broken, Hidden []string
-	// Lucky are the apps that may have passed by chance. They have to pass the fault again.
-	Lucky []string
+	// Again are the apps that may have passed or failed by chance. They get the fault again.
+	Again []string
 	// ByCount are the writes with a finding that rests only on the number of commits. A late job of an earlier case can
 	// change that.
 	ByCount []Write

@@ -179,13 +179,21 @@ func (t *trial) judgeHealthyServer() {
 			Summary: fmt.Sprintf("%s fails while replicas lag: %s %s", app, s.failure.Title, s.failure.Failure),
 		}
 		if t.Case.Idle {
-			f = result.Finding{Kind: result.NotRecovered, Cause: result.Unexplained, Summary: app + " fails requests"}
+			f = result.Finding{
+				Kind: result.NotRecovered, Cause: result.Unexplained,
+				Summary: fmt.Sprintf("%s fails requests: %s %s", app, s.failure.Title, s.failure.Failure),
+			}
 		}
-		if s.failed > 0 && app != "" {
+		switch {
+		case s.failed == 0 || app == "":
+		case s.took > slowRound && !t.Repeated: // a busy machine can exceed a timeout of the app
+			t.Again = t.Apps
+			t.void(app, "a slow request failed once", true)
+		default:
 			t.fail(app, f, t.suspect(t.user(app)))
 		}
 	}
-	if !t.well() && len(t.Findings) == 0 {
+	if !t.well() && len(t.Findings)+len(t.Again) == 0 {
 		t.judgeRemaining()
 	}
 }
@@ -244,7 +252,7 @@ func (t *trial) judgeRecovered(app string) {
 			Why:     "its pool still had the dead connections, and did not replace them before the requests",
 		}, t.suspect(u))
 	case t.Case.Kind == plan.ReadOnly && t.keptRefused(u):
-		t.Lucky = append(t.Lucky, app)
+		t.Again = append(t.Again, app)
 	}
 }
 

@@ -144,7 +144,7 @@ func TestJudge_DoubtsThePassOfAnAppThatKeptARefusedConnection(t *testing.T) {
 		}
 		o := Judge(b, r)
 		require.Equal(t, "api passed; worker passed", verdicts(o))
-		require.Equal(t, want, o.Lucky)
+		require.Equal(t, want, o.Again)
 	}
 }
 
@@ -237,6 +237,21 @@ func TestJudge_FindsHarmOnAHealthyServer(t *testing.T) {
 	r := recordOf(b, spell, normal, normal, times(60, 201))
 	r.During[0].Uses = uses{worker: Use{Activity: tap.Activity{Abandoned: 1}}}
 	require.Equal(t, "api passed; worker not-recovered not-resumed", verdicts(Judge(b, r)))
+}
+
+func TestJudge_CountsASlowFailureOnAHealthyServerOnlyIfItRecurs(t *testing.T) {
+	for c, want := range map[plan.Case]string{
+		{Kind: plan.IdleSpell, Database: "postgres", Idle: true}: "api not-recovered unknown; worker passed",
+		{Kind: plan.Lag, Database: "postgres"}:                   "api stale-read reads-from-replica; worker passed",
+	} {
+		b := apiWithWorker()
+		r := recordOf(b, c, normal, normal, []int{503})
+		r.Rounds[0][0].End = back.Add(2 * slowRound)
+		require.Equal(t, "api void; worker passed", verdicts(Judge(b, r)))
+		require.Equal(t, r.Apps, Judge(b, r).Again)
+		r.Repeated = true
+		require.Equal(t, want, verdicts(Judge(b, r)))
+	}
 }
 
 func TestJudge_FindsDeadConnectionsOfAPool(t *testing.T) {

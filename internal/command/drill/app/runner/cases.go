@@ -19,6 +19,8 @@ import (
 type task struct {
 	plan.Case
 	apps []string
+	// repeated is set if they have had it before.
+	repeated bool
 }
 
 // tasks returns the cases of the plan for the apps that they concern, in their order.
@@ -43,7 +45,7 @@ func (r *Run) tasks() (list []task) {
 		for _, u := range r.baseline.Users() {
 			for _, c := range r.Plan.Aimed(u.Database, r.baseline.Habits[u].Regular) {
 				if kind == plan.LostReply && !r.Brief {
-					list = append(list, task{c, []string{u.App}})
+					list = append(list, task{Case: c, apps: []string{u.App}})
 				}
 			}
 		}
@@ -200,7 +202,7 @@ func (r *Run) possible(t task, earlier []*trial, drops func(string, []*trial) bo
 }
 
 // tryWithRetry tries a fault for all connections. Apps that another one has hidden get it again, without that one.
-// So do those that may have passed by chance.
+// So do those that may have passed or failed by chance.
 func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*trial, error) {
 	if t.Kind == plan.Stall && t.Outage == 0 {
 		t.Outage = plan.ShortestStall
@@ -216,12 +218,12 @@ func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*tr
 		}
 	}
 	trials, err := r.tryBroad(ctx, t)
-	again := task{Case: t.Case}
+	again := task{Case: t.Case, repeated: true}
 	for _, one := range trials {
 		if !t.Kind.Real() && len(one.outcome.Hidden) < len(one.Apps) {
 			one.retried = one.outcome.Hidden
 		}
-		one.retried = slices.Concat(one.retried, one.outcome.Lucky)
+		one.retried = slices.Concat(one.retried, one.outcome.Again)
 		again.apps = append(again.apps, one.retried...)
 	}
 	if err == nil && len(again.apps) > 0 {

@@ -142,7 +142,7 @@ func (r *Run) tasksFor(again *Run, attempts []*attempt) []task {
 		if at := slices.IndexFunc(*list, func(t task) bool { return t.Case == c && c.Write == "" }); at >= 0 {
 			(*list)[at].apps = append((*list)[at].apps, app)
 		} else {
-			*list = append(*list, task{c, []string{app}})
+			*list = append(*list, task{Case: c, apps: []string{app}})
 		}
 	}
 	planned := again.tasks()

@@ -63,7 +63,8 @@ func TestTasks_SayWhatAServerWithoutAReplicaLeavesOut(t *testing.T) {
 	r.baseline.Habits = map[judge.User]judge.Habits{
 		{App: "api", Database: "postgres"}: {}, {App: "api", Database: "redis"}: {},
 	}
-	require.Equal(t, []task{{plan.Case{Kind: plan.Kill, Database: "postgres"}, []string{"api"}}}, r.tasks())
+	kill := plan.Case{Kind: plan.Kill, Database: "postgres"}
+	require.Equal(t, []task{{Case: kill, apps: []string{"api"}}}, r.tasks())
 	r.noteGaps(r.tasks())
 	require.Len(t, r.Result.NotTested, 2)
 	require.Contains(t, r.Result.NotTested[1], "--kind or --write leave out")

@@ -43,6 +43,7 @@ func voidTrial(c plan.Case, apps []string, reason string, suspect bool) *trial {
 func (r *Run) prepare(ctx context.Context, job task, group judge.Group) (t *trial, ready bool, err error) {
 	t = &trial{series: r.searcher.nextSeries(), Record: judge.Record{
 		Case: job.Case, Limit: r.Limit, Group: group, Command: r.commandLine(), Logs: map[string][]string{},
+		Repeated: job.repeated,
 	}}
 	for _, app := range group.Apps {
 		if slices.Contains(job.apps, app) {
