@@ -89,7 +89,8 @@ func (r Retrial) refutes(f result.Finding) string {
 		for _, other := range r.After.App(app).Findings {
 			// A real failover also meets the other apps, which have their own defects.
 			if app == r.App || !other.Fault.Kind.Real() && !has(r.Before.App(app).Findings, other) {
-				return fmt.Sprintf("with it, %s, when %s", other.Summary, other.When)
+				logged := choose(other.Log == "", "", "; it has logged: "+other.Log)
+				return fmt.Sprintf("with it, %s, when %s%s", other.Summary, other.When, logged)
 			}
 		}
 	}

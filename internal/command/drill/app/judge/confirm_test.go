@@ -22,6 +22,7 @@ func TestConfirm_NeedsTheCureAndNoHarm(t *testing.T) {
 	}
 	all := passed(harms[0], harms[1], silence, reset)
 	loses := result.Finding{Kind: result.Lost, Summary: "it loses writes", When: "it stalled"}
+	loses.Log = "timeout"
 	confirm := func(changed, other result.App) string {
 		changed.Name, other.Name = "api", "worker"
 		text, confidence := Confirm(hung, Retrial{
@@ -36,7 +37,7 @@ func TestConfirm_NeedsTheCureAndNoHarm(t *testing.T) {
 	require.Equal(t,
 		"confirmed: with it, the app recovered in 3 s, and passed a stall of 12 s, 8 s without requests and 1 other fault",
 		confirm(result.App{Trials: all}, result.App{Findings: []result.Finding{hung}}))
-	require.Equal(t, "none: with it, it loses writes, when it stalled",
+	require.Equal(t, "none: with it, it loses writes, when it stalled; it has logged: timeout",
 		confirm(result.App{Trials: all}, result.App{Findings: []result.Finding{loses}}))
 	for want, changed := range map[string]result.App{
 		"none: it does not cure this":                     {Trials: all, Findings: []result.Finding{hung}},

@@ -25,7 +25,8 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 	start := func() {
 		for _, t := range trials {
 			// Rounds that overlap make a pool open a good connection, which can push out the demoted one by chance.
-			t.load.serial = job.Kind == plan.ReadOnly
+			// After an idle spell, they make an empty pool open all its connections at once, and requests time out.
+			t.load.serial = job.Kind == plan.ReadOnly || job.Kind == plan.IdleSpell
 			r.startLoad(ctx, &t.load, t.Group.Chains, t.series, map[plan.Kind]time.Duration{plan.Stall: job.Outage}[job.Kind])
 		}
 	}
