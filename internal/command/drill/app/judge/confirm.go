@@ -70,6 +70,19 @@ func Confirm(f result.Finding, r Retrial) (text, confidence string) {
 	return text, result.Confirmed
 }
 
+// ByChance reports whether a finding may only show that a fault for all connections has happened to meet a write for
+// which an aimed fault had the same finding. A stall and an idle spell end no connection, so they are never excused.
+func ByChance(f result.Finding, known []result.Finding) bool {
+	aboutWrites := slices.Contains([]result.Kind{result.Lost, result.Partial, result.Doubled, result.Stuck}, f.Kind)
+	if !aboutWrites || f.Fault.Write != "" || f.Fault.Kind == plan.Stall || f.Fault.Kind == plan.IdleSpell {
+		return false
+	}
+	aimed := func(c plan.Case) bool { return c.Write != "" && c.Database == f.Fault.Database }
+	return slices.ContainsFunc(known, func(k result.Finding) bool {
+		return k.Kind == f.Kind && k.Cause == f.Cause && slices.ContainsFunc(k.Cases, aimed)
+	})
+}
+
 // sameKind reports whether two cases differ at most in their duration, and in the write that they are aimed at.
 func sameKind(a, b plan.Case) bool {
 	return a.Kind == b.Kind && a.Database == b.Database && a.Idle == b.Idle && (a.Write == "") == (b.Write == "")

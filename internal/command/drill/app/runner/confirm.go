@@ -69,15 +69,7 @@ func (r *Run) confirm(ctx context.Context, open []*question) (err error) {
 	for _, a := range attempts {
 		a.failure = cmp.Or(a.failure, again.baseline.Inherit(&r.baseline, a.app))
 	}
-	tasks := r.tasksFor(again, attempts)
-	trials, err := again.tryTasks(ctx, tasks, func(done int, what string) {
-		r.progress.Show(72+18*done/len(tasks), "%s: %s (%d/%d); about %s left", title, what, done+1, len(tasks),
-			again.left(tasks[done:]))
-	}, func(app string, earlier []*trial) bool {
-		return slices.ContainsFunc(earlier, func(t *trial) bool {
-			return t.outcome.Until.IsZero() && len(t.outcome.Findings[app]) > 0
-		})
-	})
+	trials, err := again.tryChanged(ctx, title, r.tasksFor(again, attempts), r.otherDefects(attempts))
 	if err != nil {
 		return err
 	}
@@ -95,6 +87,60 @@ func (r *Run) confirm(ctx context.Context, open []*question) (err error) {
 		a.conclude(retrial)
 	}
 	return nil
+}
+
+// defects has findings by app.
+type defects map[string][]result.Finding
+
+// otherDefects returns the findings that some attempts are not meant to cure.
+func (r *Run) otherDefects(attempts []*attempt) defects {
+	others := defects{}
+	for _, a := range attempts {
+		others[a.app] = slices.DeleteFunc(slices.Clone(r.Result.App(a.app).Findings), func(f result.Finding) bool {
+			return slices.ContainsFunc(a.questions, func(q *question) bool { return q.finding.Cause == f.Cause })
+		})
+	}
+	return others
+}
+
+// explain reports whether a trial may have met these defects of an app by chance, and shows no others.
+func (d defects) explain(t *trial, app string) bool {
+	found := t.outcome.Findings[app]
+	return len(found) > 0 && !slices.ContainsFunc(found, func(f result.Finding) bool { return !judge.ByChance(f, d[app]) })
+}
+
+// tryChanged tries the tasks of changed apps, each app until its first finding. A fault that may have met one of their
+// other defects by chance is repeated once, and the second run counts.
+func (r *Run) tryChanged(ctx context.Context, title string, tasks []task, others defects) ([]*trial, error) {
+	refuted := func(app string, earlier []*trial) bool {
+		return slices.ContainsFunc(earlier, func(t *trial) bool {
+			return t.outcome.Until.IsZero() && len(t.outcome.Findings[app]) > 0 && !others.explain(t, app)
+		})
+	}
+	trials, err := r.tryTasks(ctx, tasks, func(done int, what string) {
+		r.progress.Show(72+18*done/len(tasks), "%s: %s (%d/%d); about %s left", title, what, done+1, len(tasks),
+			r.left(tasks[done:]))
+	}, refuted)
+	if err != nil {
+		return nil, err
+	}
+	var repeats []task
+	for _, t := range trials {
+		unlucky := slices.DeleteFunc(slices.Clone(t.Apps), func(app string) bool {
+			return !others.explain(t, app) || refuted(app, trials)
+		})
+		for _, app := range unlucky {
+			delete(t.outcome.Findings, app)
+		}
+		if len(unlucky) > 0 {
+			t.retried = append(t.retried, unlucky...)
+			repeats = append(repeats, task{Case: t.Case, apps: unlucky})
+		}
+	}
+	more, err := r.tryTasks(ctx, repeats, func(_ int, what string) {
+		r.progress.Show(90, "%s: %s again", title, what)
+	}, nil)
+	return append(trials, more...), err
 }
 
 func (r *Run) undo(ctx context.Context, attempts []*attempt) error {
