@@ -46,6 +46,10 @@ func TestDrillApp_BlamesNoCorrectApp(t *testing.T) {
 	for range runs(t) {
 		found := p.drill(t, "--requests", "orders.http")
 		for _, app := range apps {
+			if app.Note != "" {
+				isNote := func(f result.Finding) bool { return string(f.Cause) == app.Note }
+				assert.True(t, slices.ContainsFunc(found.App(app.Name).Notes, isNote), "%s: %s", app.Name, app.Note)
+			}
 			if app.Finds != "" {
 				assert.Regexp(t, app.Finds, strings.Join(findingsOf(servicesOf(found, app)...), "; "), app.Name)
 				continue

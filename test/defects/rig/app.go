@@ -37,6 +37,8 @@ type App struct {
 	Trigger string `json:"trigger"`
 	// Finds matches the kind and the cause of the finding that is right, such as "hung no-timeout".
 	Finds string `json:"finds"`
+	// Note is the cause of a note that it has to get.
+	Note string `json:"note"`
 }
 
 // ReadApp reads an app from folders. The files of a later one replace those of an earlier one.

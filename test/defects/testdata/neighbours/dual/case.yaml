@@ -1,1 +1,2 @@
-finds: .
+finds: stays-read-only.*no-timeout
+note: missing-job
