@@ -82,6 +82,7 @@ func (t *Tap) Silence(except []string) (clients []netip.AddrPort) {
 			continue
 		}
 		l.state = Silent
+		l.silentLogin = l.describe().LoggingIn
 		l.closeServer()
 		clients = append(clients, l.peer)
 	}

@@ -26,6 +26,8 @@ type link struct {
 	// was dropped because the link is silent. left is set once the client has closed its side.
 	spoke, withheld, ended, left bool
 	refused                      bool
+	// silentLogin is set if the silence began during the login. The server can end that, but the client never knows.
+	silentLogin bool
 	// sent are the marks of the requests without a reply.
 	sent []string
 	// farewell is sent to the client when the server's side has ended.
@@ -72,6 +74,7 @@ func (l *link) describe() Connection {
 	c := Connection{Client: l.from, Port: l.peer.Port(), State: l.state}
 	l.dialect.describe(&c)
 	c.Waiting, c.Refused = c.Waiting || l.withheld, l.refused
+	c.LoggingIn = c.LoggingIn || l.silentLogin
 	return c
 }
 

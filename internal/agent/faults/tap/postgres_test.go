@@ -202,3 +202,11 @@ func TestDescribe_TellsALoginFromAStatement(t *testing.T) {
 	require.True(t, c.Waiting)
 	require.False(t, c.LoggingIn)
 }
+
+func TestSilence_KeepsALoginOpenThatOnlyTheServerHasEnded(t *testing.T) {
+	p := newPostgres()
+	l := &link{dialect: p}
+	(&Tap{links: []*link{l}}).Silence(nil)
+	exchange(t, p, idle)
+	require.True(t, l.describe().LoggingIn)
+}
