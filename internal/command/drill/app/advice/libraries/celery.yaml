@@ -44,7 +44,9 @@ advice:
     code: |2
         celery = Celery("app", broker=os.environ["REDIS_URL"])
       + celery.conf.broker_channel_error_retry = True
-    price: the worker now also retries after a permanent error of Redis, such as NOPERM; watch its log
+    price: >-
+      the worker now also retries after a permanent error of Redis, such as NOPERM; watch its log. A task that it has
+      just taken can still stay reserved until visibility_timeout
   - cause: blind-retry
     versions: ">=5"
     tested: 5.7.0
