@@ -125,8 +125,8 @@ type Record struct {
 	Rounds map[int][]requests.Round
 	// Single is set if rounds were sent one at a time during the fault.
 	Single *Single
-	// Repeated is set if the apps get this fault for the second time.
-	Repeated bool
+	// Repeated are the apps that get this fault again, because chance may have decided its first run.
+	Repeated []string
 	// Doubted are the writes whose numbers of commits do not count in this record.
 	Doubted []Write
 	// Command is the user's load, and LastRun its newest run that has ended.

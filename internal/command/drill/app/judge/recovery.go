@@ -186,7 +186,7 @@ func (t *trial) judgeHealthyServer() {
 		}
 		switch {
 		case s.failed == 0 || app == "":
-		case s.took > slowRound && !t.Repeated: // a busy machine can exceed a timeout of the app
+		case s.took > slowRound && !slices.Contains(t.Repeated, app): // a busy machine can exceed its timeouts
 			t.Again = t.Apps
 			t.void(app, "a slow request failed once", true)
 		default:

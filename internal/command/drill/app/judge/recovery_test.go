@@ -249,9 +249,19 @@ func TestJudge_CountsASlowFailureOnAHealthyServerOnlyIfItRecurs(t *testing.T) {
 		r.Rounds[0][0].End = back.Add(2 * slowRound)
 		require.Equal(t, "api void; worker passed", verdicts(Judge(b, r)))
 		require.Equal(t, r.Apps, Judge(b, r).Again)
-		r.Repeated = true
+		r.Repeated = r.Apps
 		require.Equal(t, want, verdicts(Judge(b, r)))
 	}
+}
+
+func TestJudge_KeepsADoubtThatASecondRunDoesNotSettle(t *testing.T) {
+	b := apiWithWorker()
+	r := recordOf(b, plan.Case{Kind: plan.ReadOnly, Database: "postgres"}, normal, normal, times(60, 201))
+	r.Repeated = []string{"api"}
+	o := Judge(b, r)
+	require.Equal(t, "api void; worker void", verdicts(o), "neither has connected to the demoted server")
+	require.True(t, o.Trials["api"].Suspect)
+	require.False(t, o.Trials["worker"].Suspect)
 }
 
 func TestJudge_FindsDeadConnectionsOfAPool(t *testing.T) {

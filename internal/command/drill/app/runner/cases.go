@@ -19,8 +19,8 @@ import (
 type task struct {
 	plan.Case
 	apps []string
-	// repeated is set if they have had it before.
-	repeated bool
+	// repeated is as in judge.Record.
+	repeated []string
 }
 
 // tasks returns the cases of the plan for the apps that they concern, in their order.
@@ -218,13 +218,14 @@ func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*tr
 		}
 	}
 	trials, err := r.tryBroad(ctx, t)
-	again := task{Case: t.Case, repeated: true}
+	again := task{Case: t.Case}
 	for _, one := range trials {
 		if !t.Kind.Real() && len(one.outcome.Hidden) < len(one.Apps) {
 			one.retried = one.outcome.Hidden
 		}
 		one.retried = slices.Concat(one.retried, one.outcome.Again)
 		again.apps = append(again.apps, one.retried...)
+		again.repeated = append(again.repeated, one.outcome.Again...)
 	}
 	if err == nil && len(again.apps) > 0 {
 		var more []*trial

@@ -134,7 +134,7 @@ func (r *Run) tryChanged(ctx context.Context, title string, tasks []task, others
 		}
 		if len(unlucky) > 0 {
 			t.retried = append(t.retried, unlucky...)
-			repeats = append(repeats, task{Case: t.Case, apps: unlucky})
+			repeats = append(repeats, task{Case: t.Case, apps: unlucky, repeated: unlucky})
 		}
 	}
 	more, err := r.tryTasks(ctx, repeats, func(_ int, what string) {
