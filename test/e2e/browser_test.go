@@ -22,6 +22,8 @@ func openBrowser(t *testing.T) context.Context {
 	t.Cleanup(stop)
 	tab, closeTab := chromedp.NewContext(allocator)
 	t.Cleanup(closeTab)
+	// The browser ends with the context of its first action. Started here, it can still be read after a timeout.
+	require.NoError(t, chromedp.Do(tab))
 	return tab
 }
 
