@@ -14,13 +14,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+const backendPods = "paws360.io/component=backend,!paws360.io/relay"
+
 // NFR-PERF-002: under load, an instance of the backend has four connections to PostgreSQL and two to Redis.
 func TestConnectionPools_HaveTheSpecifiedSizes(t *testing.T) {
 	in(t, alone)
 	for _, member := range []string{"patroni-1", "patroni-2", "patroni-3"} {
 		require.Equal(t, "100", psql(t, member, "SHOW max_connections"))
 	}
-	backend := kubectl(t, "-n", "paws360", "get", "pods", "-l", "paws360.io/component=backend,!paws360.io/relay", "-o",
+	backend := kubectl(t, "-n", "paws360", "get", "pods", "-l", backendPods, "-o",
 		"jsonpath={.items[*].status.podIP}")
 	require.Len(t, strings.Fields(backend), 1, "instances of the backend")
 
@@ -107,6 +109,32 @@ func TestCachedAnswers_FollowTheData(t *testing.T) {
 	eventually(t, 5*time.Second, "the event has cleared the cache", func() bool {
 		return strings.Contains(send(t, http.MethodGet, search, "", "").body, title)
 	})
+}
+
+// The startup probe lists the courses, and can do so before the migration that inserts them.
+func TestCachedAnswers_FollowAMigration(t *testing.T) {
+	slow(t)
+	in(t, alone)
+	conn := database(t)
+	execute := func(statements string) {
+		_, err := conn.Exec(t.Context(), statements)
+		require.NoError(t, err)
+	}
+	execute("TRUNCATE courses RESTART IDENTITY CASCADE; DELETE FROM flyway_schema_history WHERE version = '2'")
+	execute("BEGIN; LOCK courses IN SHARE MODE")
+	kubectl(t, "-n", "paws360", "delete", "pod", "-l", backendPods)
+	redis := cache(t)
+	eventually(t, longTimeout, "the backend has subscribed, which also clears the cache", func() bool {
+		return redis.PubSubNumSub(t.Context(), "api:changed").Val()["api:changed"] == 1
+	})
+	pod := kubectl(t, "-n", "paws360", "get", "pods", "-l", backendPods, "-o", "jsonpath={.items[0].metadata.name}")
+	eventually(t, longTimeout, "it lists no courses while the migration waits", func() bool {
+		list, _ := tryKubectl(t, "get", "--raw", "/api/v1/namespaces/paws360/pods/"+pod+":8080/proxy/api/courses")
+		return list == "[]"
+	})
+	execute("COMMIT")
+	healthy(t, longTimeout)
+	require.Contains(t, send(t, http.MethodGet, "/api/courses", "", "").body, "CSC-101")
 }
 
 // NFR-PERF-003: a user who sends too many requests in a minute has to wait for the next one. Others do not.

@@ -62,7 +62,7 @@ public class AnswerCache {
     }
 
     /** Makes the kept answers of all endpoints stale before this process uses them again. */
-    void invalidateAll() {
+    public void invalidateAll() {
         changes.clear();
     }
 

@@ -1,5 +1,6 @@
 package io.paws360.backend.database;
 
+import io.paws360.backend.cache.AnswerCache;
 import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
@@ -32,12 +33,14 @@ public class Migrations implements DisposableBean {
             "connectTimeout", "2", "loginTimeout", "8", "tcpKeepAlive", "true", "ApplicationName", "backend-migrations");
 
     private final DataSourceProperties database;
+    private final AnswerCache cache;
     private final Thread worker = new Thread(this::untilDone, "migrations");
     private volatile boolean done;
     private volatile String problem = "not run yet";
 
-    Migrations(DataSourceProperties database) {
+    Migrations(DataSourceProperties database, AnswerCache cache) {
         this.database = database;
+        this.cache = cache;
         worker.setDaemon(true);
     }
 
@@ -81,6 +84,8 @@ public class Migrations implements DisposableBean {
                 .locations("classpath:db/migrations")
                 .load()
                 .migrate();
+        // The startup probe can have cached the courses between two migrations.
+        cache.invalidateAll();
         done = true;
         log.atInfo()
                 .addKeyValue("applied", result.migrationsExecuted)
