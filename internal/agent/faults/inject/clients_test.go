@@ -2,6 +2,7 @@ package inject
 
 import (
 	"errors"
+	"io"
 	"net"
 	"net/netip"
 	"os"
@@ -33,6 +34,12 @@ func TestDisconnect_ResetsAnIdleConnection(t *testing.T) {
 	}
 	_, err = client.Read(make([]byte, 1))
 	require.ErrorIs(t, err, syscall.ECONNRESET)
+
+	// The socket itself behaves as if its peer had sent the reset.
+	_, err = server.Write([]byte("x"))
+	require.ErrorIs(t, err, syscall.ECONNRESET)
+	_, err = server.Read(make([]byte, 1))
+	require.ErrorIs(t, err, io.EOF)
 }
 
 func TestMoveNames_CanBeUndone(t *testing.T) {

@@ -117,5 +117,7 @@ func disconnectFile(pid, fd int) error {
 	if errno != 0 {
 		return errno
 	}
+	// After a real reset, further reads get EOF. Without this they get ENOTCONN, on which libpq keeps the connection.
+	_ = unix.Shutdown(own, unix.SHUT_RDWR) // it takes effect, but returns ENOTCONN
 	return nil
 }
