@@ -87,7 +87,8 @@ func times(count, status int) []int { return slices.Repeat([]int{status}, count)
 func baselineOf(loaded, idle uses) *Baseline {
 	half := samples(back.Add(-time.Minute), time.Second, loaded)
 	b := &Baseline{Synchronous: true, Chains: []Chain{{Requests: []int{0}, Apps: []string{"api"}}}}
-	b.Habits = LearnHabits(Calm{First: half, Second: half, Idle: samples(back.Add(-time.Minute/2), time.Second, idle)})
+	quiet := samples(back.Add(-time.Minute/2), time.Second, idle)
+	b.Habits = LearnHabits(Calm{Rest: quiet, First: half, Second: half, Idle: quiet})
 	return b
 }
 

@@ -36,6 +36,8 @@ func (h Habits) Uses() bool { return len(h.Sessions) > 0 || h.Queries }
 type Calm struct {
 	// Start is from the start of the apps until the load. That has two halves, and is followed by a time without it.
 	Start, First, Second, Idle []Sample
+	// Rest is the end of Start, without requests. Unlike Idle, it has no jobs that the load has left over.
+	Rest []Sample
 }
 
 // ping matches the statements with which pools and clients test a connection, and the frame of a transaction.
@@ -62,7 +64,7 @@ func LearnHabits(c Calm) map[User]Habits {
 }
 
 func habitsOf(u User, c Calm, all []Sample) Habits {
-	first, second, idle := Sum(c.First, u), Sum(c.Second, u), Sum(c.Idle, u)
+	rest, first, second, idle := Sum(c.Rest, u), Sum(c.First, u), Sum(c.Second, u), Sum(c.Idle, u)
 	middle, end := last(c.First).Uses[u], last(c.Second).Uses[u]
 	inBoth := func(has func(Session) bool) bool {
 		return slices.ContainsFunc(middle.Sessions, has) && slices.ContainsFunc(end.Sessions, has)
@@ -83,7 +85,7 @@ func habitsOf(u User, c Calm, all []Sample) Habits {
 	for _, text := range slices.Sorted(maps.Keys(idle.Statements)) {
 		switch {
 		case ping.MatchString(text) || slices.Contains(h.Duties, text):
-		case idle.Statements[text] > 1 && first.Statements[text] > 0 && second.Statements[text] > 0:
+		case idle.Statements[text] > 1 && min(rest.Statements[text], first.Statements[text], second.Statements[text]) > 0:
 			h.Polls = append(h.Polls, text)
 		default:
 			h.Seldom = append(h.Seldom, text)

@@ -20,6 +20,8 @@ const (
 	shortHalf, longHalf = 1200 * time.Millisecond, 4 * time.Second
 	// idleWatch is how long the apps are watched without requests.
 	idleWatch = 2500 * time.Millisecond
+	// Before the load, the apps get jobTime for their last jobs, and are then watched for restWatch.
+	jobTime, restWatch = time.Second, 1500 * time.Millisecond
 	// commandWatch is how long the first run of a command is watched. One that lasts longer counts as a load.
 	commandWatch = time.Minute
 	// aloneRounds is how often each request is sent while no other one runs.
@@ -151,9 +153,25 @@ func (r *Run) sendAlone(ctx context.Context, c *calm, apps []string) (err error)
 	return nil
 }
 
-// watchCalm watches the apps under their load, and then without it.
+// watchRest watches what the apps do by themselves, and returns the index of its last sample.
+func (r *Run) watchRest(ctx context.Context, c *calm) (int, error) {
+	if r.command != nil { // no polls are learned beside it
+		return r.observer.sample(ctx)
+	}
+	from, err := r.observer.watch(ctx, jobTime)
+	if err != nil {
+		return 0, err
+	}
+	to, err := r.observer.watch(ctx, restWatch)
+	if err == nil {
+		c.Rest = r.observer.between(from, to)
+	}
+	return to, err
+}
+
+// watchCalm watches the apps before, under and after their load.
 func (r *Run) watchCalm(ctx context.Context, c *calm, apps []string) error {
-	at, err := r.observer.sample(ctx)
+	at, err := r.watchRest(ctx, c)
 	if err != nil {
 		return err
 	}
