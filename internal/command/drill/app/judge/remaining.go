@@ -64,7 +64,10 @@ func (t *trial) judgeRemaining() {
 	for _, app := range t.Group.Apps {
 		switch s := symptoms[app]; {
 		case s == nil || slices.Contains(t.Broken, app):
-		case s.weight < proven && s.refusal == "" && t.starved(app):
+		case s.cause == result.OpenTransaction && s.refusal == "" && !t.leaksTransaction(app):
+			t.Broken = append(t.Broken, app)
+			t.void(app, "its transactions stay open longer than without a fault, as on a busy machine", true)
+		case t.slownessExplains(app, s) && t.starved(app):
 			t.Broken = append(t.Broken, app)
 			t.void(app, "it "+s.text+", but this machine was too busy to tell why", true)
 		case s.weight == proven || s.weight == heaviest && !explained:
@@ -75,6 +78,21 @@ func (t *trial) judgeRemaining() {
 			t.void(app, "another app failed first", true)
 		}
 	}
+}
+
+// leaksTransaction reports whether one transaction of an app was open for the whole second half of the limit.
+func (t *trial) leaksTransaction(app string) bool {
+	middle := t.After[len(t.After)/2].Uses[t.user(app)]
+	return slices.ContainsFunc(last(t.After).Uses[t.user(app)].Working(), func(s Session) bool {
+		return hasTransaction(middle, s)
+	})
+}
+
+// slownessExplains reports whether a correct app can show a symptom on a busy machine. There, its timeouts end new
+// connections before they get to work, and requests that overlap conflict.
+func (t *trial) slownessExplains(app string, s *symptom) bool {
+	resumes := s.cause == result.DutyLost || s.cause == result.WorkerEnded
+	return s.weight < proven || resumes && Sum(t.After[len(t.After)/2:], t.user(app)).Opened > 0
 }
 
 // slowSample is a time between two samples that only an overloaded machine needs, and slowRound that for a round.

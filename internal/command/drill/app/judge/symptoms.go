@@ -148,14 +148,17 @@ func longTransaction(samples []Sample, u User) (Session, bool) {
 	now := last(samples)
 	for _, earlier := range slices.Backward(samples) {
 		if now.At.Sub(earlier.At) >= time.Second {
-			return find(now.Uses[u].Working(), func(s Session) bool {
-				return s.Transaction > 0 && !s.Waiting && slices.ContainsFunc(earlier.Uses[u].Sessions, func(was Session) bool {
-					return was.Port == s.Port && was.Client == s.Client && was.Transaction == s.Transaction
-				})
-			})
+			return find(now.Uses[u].Working(), func(s Session) bool { return !s.Waiting && hasTransaction(earlier.Uses[u], s) })
 		}
 	}
 	return Session{}, false
+}
+
+// hasTransaction reports whether the open transaction of a session was already open in an earlier use.
+func hasTransaction(earlier Use, s Session) bool {
+	return s.Transaction > 0 && slices.ContainsFunc(earlier.Sessions, func(was Session) bool {
+		return was.Port == s.Port && was.Client == s.Client && was.Transaction == s.Transaction
+	})
 }
 
 // refusals has the errors of a server that name their cause. Source: PostgreSQL, "Error Codes".

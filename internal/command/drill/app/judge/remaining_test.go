@@ -1,0 +1,52 @@
+package judge
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/paws360/pawskind/internal/command/drill/app/plan"
+)
+
+func TestJudge_BlamesNoAppForWhatABusyMachineCauses(t *testing.T) {
+	statuses := append(times(1, 201), times(59, 503)...)
+	connecting := func(u *Use) { u.Opened = 1 }
+	for name, c := range map[string]struct {
+		after uses
+		want  string
+	}{
+		"a listener whose logins time out": {
+			uses{api: enqueuing, worker: busy("INSERT orders").polling().with(connecting)}, "api void; worker void",
+		},
+		"a listener that does not try": {
+			uses{api: enqueuing, worker: busy("INSERT orders").polling()}, "api void; worker not-recovered not-resumed",
+		},
+		"a loop whose logins time out": {
+			uses{api: enqueuing, worker: busy("INSERT orders").listening().with(connecting)}, "api void; worker void",
+		},
+		"a conflict between requests": {uses{api: enqueuing.refused("23505"), worker: working}, "api void; worker passed"},
+		"a missing table": {
+			uses{api: enqueuing.refused("42P01"), worker: working}, "api not-recovered lost-session-state; worker passed",
+		},
+		"a transaction that never ends": {
+			uses{api: enqueuing.with(func(u *Use) { u.Sessions[0].Transaction = 7 }), worker: working},
+			"api not-recovered open-transaction; worker passed",
+		},
+	} {
+		b := apiWithWorker()
+		r := recordOf(b, plan.Case{Kind: plan.Reset, Database: "postgres"}, normal, c.after, statuses)
+		r.Rounds[0][0].End = back.Add(2 * slowRound)
+		assert.Equal(t, c.want, verdicts(Judge(b, r)), name)
+	}
+}
+
+func TestJudge_TakesNoSlowTransactionForALeakedOne(t *testing.T) {
+	b := apiWithWorker()
+	r := recordOf(b, plan.Case{Kind: plan.Reset, Database: "postgres"}, normal, normal, times(60, 201))
+	for i := range r.After {
+		r.After[i].Uses = uses{api: enqueuing.with(func(u *Use) { u.Sessions[0].Transaction = 1 + i/6 }), worker: working}
+	}
+	o := Judge(b, r)
+	assert.Equal(t, "api void; worker passed", verdicts(o))
+	assert.True(t, o.Trials["api"].Suspect)
+}
