@@ -119,3 +119,13 @@ func TestDrill_PassesTheSeededAppsWithoutADefect(t *testing.T) {
 		})
 	}
 }
+
+// HikariCP tests a connection that was idle for 500 ms, with a timeout of its own. Here it tests each one.
+func TestDrill_FindsAHangBehindAPoolsCheck(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app := seeded(t, "java", "no-timeout")
+	app.Environment["JAVA_TOOL_OPTIONS"] = "-Dcom.zaxxer.hikari.aliveBypassWindowMs=-1"
+	options := rig.Options{Kinds: []string{"silence"}, Database: "postgres", Libraries: withoutAdvice()}
+	require.Equal(t, []string{"hung no-timeout"}, findingsOf(rig.Start(t, app).Drill(t, options).Apps...))
+}

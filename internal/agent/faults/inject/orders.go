@@ -127,7 +127,7 @@ func (n *Node) carryOut(ctx context.Context, o tap.Order, pods map[string]pod) e
 	case o.Action == tap.Reset:
 		i.Reset(o.For, o.Except)
 	case o.Action == tap.Stall:
-		i.Stall(o.For, o.Except)
+		i.Stall(o.For, o.Except, o.PassChecks)
 	case o.Action == tap.Demote:
 		i.demote(o)
 	case o.Action == tap.AimAt && o.Aim != nil:

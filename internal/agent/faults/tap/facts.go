@@ -36,6 +36,8 @@ type Connection struct {
 	State  State  `json:"state"`
 	// Waiting is set while a request has no reply.
 	Waiting bool `json:"waiting,omitempty"`
+	// Checking is set if the last request only tests the connection, as a pool does before it hands it out.
+	Checking bool `json:"checking,omitempty"`
 	// LoggingIn is set until PostgreSQL is ready for the first statement.
 	LoggingIn bool `json:"loggingIn,omitempty"`
 	// Refused is set if its server has refused a write as read-only, and has taken none since.

@@ -13,7 +13,8 @@ type faults struct {
 	refuseUntil, replicaUntil time.Time
 	replica                   string
 	// stalled is closed at the end of a stall, and is nil without one.
-	stalled chan struct{}
+	stalled    chan struct{}
+	passChecks bool
 	// except are the clients that these faults leave alone.
 	except []string
 	// cutOff is set while the server does not reach its replicas.
@@ -92,12 +93,12 @@ func (t *Tap) Silence(except []string) (clients []netip.AddrPort) {
 
 // Stall holds the requests of all clients but the exceptions for a time, as a busy server does. The server then gets
 // them, also those of a client that has given up. Logins to PostgreSQL pass.
-func (t *Tap) Stall(duration time.Duration, except []string) {
+func (t *Tap) Stall(duration time.Duration, except []string, passChecks bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.endStall()
 	stalled := make(chan struct{})
-	t.stalled, t.except = stalled, except
+	t.stalled, t.except, t.passChecks = stalled, except, passChecks
 	time.AfterFunc(duration, func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
@@ -118,7 +119,7 @@ func (f *faults) endStall() {
 func (t *Tap) awaitStall(l *link) {
 	t.mu.Lock()
 	stalled := t.stalled
-	held := stalled != nil && t.meets(l) && !l.describe().LoggingIn
+	held := stalled != nil && t.meets(l) && !l.describe().LoggingIn && (!t.passChecks || !l.describe().Checking)
 	t.mu.Unlock()
 	if held {
 		<-stalled

@@ -26,6 +26,8 @@ type Order struct {
 	Proxied []string `json:"proxied,omitempty"`
 	// For is how long the database is away or stalls, how long new connections reach the replica, or how far it lags.
 	For time.Duration `json:"for,omitempty"`
+	// PassChecks lets the tests of connections pass a stall.
+	PassChecks bool `json:"passChecks,omitempty"`
 	// Address is that of the replica, or the new one of a moved name.
 	Address string `json:"address,omitempty"`
 	// Services are the host names whose address moves.

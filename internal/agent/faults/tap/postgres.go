@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -103,6 +104,7 @@ func (p *postgres) readRequest(s *stream) (string, error) {
 		name, query := texts(body)
 		p.prepared[name], p.next.begun = append(parseSQL(query), statement{})[0], true
 		p.known.Last = cmp.Or(p.prepared[name].text, p.known.Last)
+		p.known.Checking = check.MatchString(p.prepared[name].text)
 		return "", nil
 	}
 	switch marks := s.takeMarks(); kind {
@@ -124,6 +126,7 @@ func (p *postgres) readRequest(s *stream) (string, error) {
 		return p.execute(p.portals[portal]), nil
 	case 'Q':
 		query, _ := texts(body)
+		p.known.Checking = true // unless it has a statement
 		var commits string
 		for _, one := range parseSQL(query) {
 			commits = cmp.Or(commits, p.execute(execution{statement: one, marks: marks}))
@@ -143,12 +146,16 @@ func (p *postgres) readRequest(s *stream) (string, error) {
 	return "", nil
 }
 
+// check matches the statements with which pools test a connection.
+var check = regexp.MustCompile(`(?i)^(select \?( as \w+)?)?$`)
+
 // execute notes a statement, and returns the transaction that it commits.
 func (p *postgres) execute(e execution) (commits string) {
 	if body, found := p.prepared[e.executes]; found && e.executes != "" {
 		e.statement = body
 	}
 	p.next.pending, p.known.Last = append(p.next.pending, &e), cmp.Or(e.text, p.known.Last)
+	p.known.Checking = check.MatchString(e.text)
 	switch p.expected.follow(&e); {
 	case e.begins:
 		p.inBlock = true

@@ -210,3 +210,17 @@ func TestSilence_KeepsALoginOpenThatOnlyTheServerHasEnded(t *testing.T) {
 	exchange(t, p, idle)
 	require.True(t, l.describe().LoggingIn)
 }
+
+func TestPostgres_TellsACheckFromAStatement(t *testing.T) {
+	for text, want := range map[string]bool{
+		"": true, ";": true, "-- ping": true, "SELECT 1": true, "SELECT 1 FROM orders": false, "BEGIN": false,
+	} {
+		extended := []pgproto3.Message{&pgproto3.Parse{Query: text}, &pgproto3.Bind{}, &pgproto3.Execute{}}
+		for _, messages := range [][]pgproto3.Message{{query(text)}, extended} {
+			p, c := loggedIn(t), Connection{}
+			exchange(t, p, messages...)
+			p.describe(&c)
+			require.Equal(t, want, c.Checking, text)
+		}
+	}
+}

@@ -45,6 +45,7 @@ func (r *redis) readRequest(s *stream) (string, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	c := command{verb: verb, text: e.text}
+	r.known.Checking = verb == "PING"
 	switch r.known.Last = e.text; {
 	case strings.HasSuffix(verb, "SUBSCRIBE"): // the server answers once for each channel
 		r.subscribed = true

@@ -106,7 +106,7 @@ func TestSilence_ShowsWhichClientsWait(t *testing.T) {
 func TestSilence_EndsAStallAndDropsWhatItHeld(t *testing.T) {
 	server, count := serve(t, ":1\r\n")
 	tap, connect := open(t, server)
-	tap.Stall(time.Hour, nil)
+	tap.Stall(time.Hour, nil, false)
 	held := connect()
 	_, err := fmt.Fprint(held, "INCR visits\r\n")
 	require.NoError(t, err)
@@ -158,7 +158,7 @@ func TestDemote_UnblocksABlockingRead(t *testing.T) {
 func TestStall_CarriesOutWhatItsClientHasGivenUp(t *testing.T) {
 	server, _ := serve(t, ":1\r\n")
 	tap, connect := open(t, server)
-	tap.Stall(time.Hour, nil)
+	tap.Stall(time.Hour, nil, false)
 	c := connect()
 	_, err := fmt.Fprint(c, "INCR visits\r\n")
 	require.NoError(t, err)

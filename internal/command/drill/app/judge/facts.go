@@ -71,13 +71,13 @@ type Sample struct {
 }
 
 // HasStatement reports whether a database owes some apps the answer to a statement, and none of them is logging in.
-func (s Sample) HasStatement(apps []string, database string) (has bool) {
+func (s Sample) HasStatement(apps []string, database string, checksCount bool) (has bool) {
 	for _, app := range apps {
 		for _, session := range s.Uses[User{app, database}].Sessions {
 			if session.LoggingIn {
 				return false
 			}
-			has = has || session.Waiting && !slices.Contains(session.Duties, session.Last)
+			has = has || session.Waiting && !slices.Contains(session.Duties, session.Last) && (checksCount || !session.Checking)
 		}
 	}
 	return has

@@ -251,9 +251,24 @@ func (t *trial) judgeRecovered(app string) {
 			Summary: app + " fails requests on dead connections after the database is back",
 			Why:     "its pool still had the dead connections, and did not replace them before the requests",
 		}, t.suspect(u))
-	case t.Case.Kind == plan.ReadOnly && t.keptRefused(u):
+	case t.Case.Kind == plan.ReadOnly && t.keptRefused(u), t.Case.Kind == plan.Silence && t.metOnlyChecks(u):
 		t.Again = append(t.Again, app)
 	}
+}
+
+// metOnlyChecks reports whether a silence has met tests of connections, and no statement. A pool can have a timeout
+// for these alone.
+func (t *trial) metOnlyChecks(u User) (met bool) {
+	for _, sample := range slices.Concat(t.During, t.After) {
+		for _, s := range sample.Uses[u].Sessions {
+			if s.State == tap.Silent && s.Waiting && !s.LoggingIn && len(s.Duties) == 0 {
+				if met = s.Checking; !met {
+					return false
+				}
+			}
+		}
+	}
+	return met
 }
 
 // keptRefused reports whether a user has kept a connection for a second after a write was refused on it. Then

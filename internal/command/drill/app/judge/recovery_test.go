@@ -294,6 +294,15 @@ func TestJudge_DoesNotPassASilenceThatMetNoConnection(t *testing.T) {
 	require.Equal(t, "api passed; worker passed", verdicts(Judge(b, r)))
 }
 
+func TestJudge_RepeatsASilenceThatMetOnlyACheck(t *testing.T) {
+	b := apiWithWorker()
+	r := recordOf(b, plan.Case{Kind: plan.Silence, Database: "postgres"}, normal, normal, times(60, 201))
+	r.During[0].Uses = uses{api: busy().silent(true).with(func(u *Use) { u.Sessions[0].Checking = true })}
+	require.Equal(t, []string{"api"}, Judge(b, r).Again)
+	r.During[1].Uses = uses{api: busy().silent(true)}
+	require.Empty(t, Judge(b, r).Again)
+}
+
 func TestStreakOf_EndsAtAFailureAndWaitsForOpenRounds(t *testing.T) {
 	for outcomes, want := range map[string]int{"ffsss": 3, "sssfs": 1, "ss.ss": 2, "s.fss": 2, "": 0} {
 		var statuses []int

@@ -21,6 +21,8 @@ type task struct {
 	apps []string
 	// repeated is as in judge.Record.
 	repeated []string
+	// passChecks lets a silence wait for a statement that is no test of a connection.
+	passChecks bool
 }
 
 // tasks returns the cases of the plan for the apps that they concern, in their order.
@@ -218,7 +220,7 @@ func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*tr
 		}
 	}
 	trials, err := r.tryBroad(ctx, t)
-	again := task{Case: t.Case}
+	again := task{Case: t.Case, passChecks: t.Kind == plan.Silence}
 	for _, one := range trials {
 		if !t.Kind.Real() && len(one.outcome.Hidden) < len(one.Apps) {
 			one.retried = one.outcome.Hidden

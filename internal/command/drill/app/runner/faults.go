@@ -135,7 +135,8 @@ func (r *Run) silence(ctx context.Context, job task, trials []*trial) error {
 			return err
 		}
 		now := r.observer.between(at-1, at)[0]
-		if !slices.ContainsFunc(trials, func(t *trial) bool { return !now.HasStatement(t.Apps, job.Database) }) {
+		lacksOne := func(t *trial) bool { return !now.HasStatement(t.Apps, job.Database, !job.passChecks) }
+		if !slices.ContainsFunc(trials, lacksOne) {
 			break
 		}
 	}
@@ -171,7 +172,7 @@ func (r *Run) inject(job task) error {
 	case plan.Silence:
 		order.Action = tap.Silence
 	case plan.Stall:
-		order.Action = tap.Stall
+		order.Action, order.PassChecks = tap.Stall, job.passChecks
 	case plan.ReadOnly:
 		order.Action, order.Address = tap.Demote, append(scene.replicas(job.Database), Pod{})[0].IP
 	case plan.MovedName:
