@@ -251,8 +251,12 @@ func (t *trial) judgeRecovered(app string) {
 			Summary: app + " fails requests on dead connections after the database is back",
 			Why:     "its pool still had the dead connections, and did not replace them before the requests",
 		}, t.suspect(u))
-	case t.Case.Kind == plan.ReadOnly && t.keptRefused(u), t.Case.Kind == plan.Silence && t.metOnlyChecks(u):
+	case t.Case.Kind == plan.ReadOnly && t.keptRefused(u):
 		t.Again = append(t.Again, app)
+	case t.Case.Kind == plan.Silence && t.metOnlyChecks(u):
+		t.Again = append(t.Again, app)
+		// It has recovered, so it is not suspect, also in the second run.
+		trial.Verdict, trial.Reason = result.Void, "the silence met its test of a connection, but no statement"
 	}
 }
 

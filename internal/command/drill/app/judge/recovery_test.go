@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
+	"github.com/paws360/pawskind/internal/command/drill/app/result"
 )
 
 // An API enqueues a job for each request. A worker listens, polls, and writes the order.
@@ -299,8 +300,12 @@ func TestJudge_RepeatsASilenceThatMetOnlyACheck(t *testing.T) {
 	r := recordOf(b, plan.Case{Kind: plan.Silence, Database: "postgres"}, normal, normal, times(60, 201))
 	r.During[0].Uses = uses{api: busy().silent(true).with(func(u *Use) { u.Sessions[0].Checking = true })}
 	require.Equal(t, []string{"api"}, Judge(b, r).Again)
+	r.Repeated = []string{"api"}
+	require.Equal(t, result.Void, Judge(b, r).Trials["api"].Verdict)
+	require.False(t, Judge(b, r).Trials["api"].Suspect)
 	r.During[1].Uses = uses{api: busy().silent(true)}
 	require.Empty(t, Judge(b, r).Again)
+	require.Equal(t, result.Passed, Judge(b, r).Trials["api"].Verdict)
 }
 
 func TestStreakOf_EndsAtAFailureAndWaitsForOpenRounds(t *testing.T) {

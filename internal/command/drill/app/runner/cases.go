@@ -220,24 +220,40 @@ func (r *Run) tryWithRetry(ctx context.Context, t task, earlier []*trial) ([]*tr
 		}
 	}
 	trials, err := r.tryBroad(ctx, t)
-	again := task{Case: t.Case, passChecks: t.Kind == plan.Silence}
-	for _, one := range trials {
-		if !t.Kind.Real() && len(one.outcome.Hidden) < len(one.Apps) {
-			one.retried = one.outcome.Hidden
+	for _, next := range []func(plan.Case, []*trial) task{retryHidden, retryByChance} {
+		if again := next(t.Case, trials); err == nil && len(again.apps) > 0 {
+			var more []*trial
+			more, err = r.tryBroad(ctx, again)
+			trials = append(trials, more...)
 		}
-		one.retried = slices.Concat(one.retried, one.outcome.Again)
-		again.apps = append(again.apps, one.retried...)
-		again.repeated = append(again.repeated, one.outcome.Again...)
-	}
-	if err == nil && len(again.apps) > 0 {
-		var more []*trial
-		more, err = r.tryBroad(ctx, again)
-		trials = append(trials, more...)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", t.Title(), err)
 	}
 	return trials, nil
+}
+
+// retryHidden returns the task for the apps that another one has hidden, and takes them out of their trials.
+func retryHidden(c plan.Case, trials []*trial) task {
+	again := task{Case: c}
+	for _, t := range trials {
+		if !c.Kind.Real() && len(t.outcome.Hidden) < len(t.Apps) {
+			t.retried = slices.DeleteFunc(slices.Clone(t.outcome.Hidden), func(app string) bool {
+				return slices.Contains(t.outcome.Again, app)
+			})
+			again.apps = append(again.apps, t.retried...)
+		}
+	}
+	return again
+}
+
+// retryByChance does the same for the apps whose verdict chance may have decided.
+func retryByChance(c plan.Case, trials []*trial) task {
+	var apps []string
+	for _, t := range trials {
+		t.retried, apps = append(t.retried, t.outcome.Again...), append(apps, t.outcome.Again...)
+	}
+	return task{Case: c, apps: apps, repeated: apps, passChecks: c.Kind == plan.Silence}
 }
 
 // groupsAtOnce is how many groups get aimed faults at the same time.
