@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
@@ -134,10 +135,22 @@ func (t *trial) report(app string, s *symptom) {
 		f.Cause, f.Why = result.NoReconnect, whyDisconnected(did, 0)
 	case s.cause == result.NoTimeout && t.followsATimeout(t.user(app), s.session):
 		f.Why = "it has a timeout, but its pool hands out one dead connection after the other"
+	case s.cause == result.StaysReadOnly && t.holdsUnusedRefused(t.user(app)):
+		f.Summary = strings.Replace(f.Summary, s.text, "still has a connection to a read-only server", 1)
+		f.Why = "it no longer writes on that connection, but has not closed it. " +
+			"If a pool hands it out again, writes fail; if it is only leaked, none do"
 	case s.cause == result.Unexplained && s.refusal == "" && did.Answered > 0:
 		f.Why = "it has connections that work, and the server refuses nothing"
 	}
 	t.breaks(app, f, s.session)
+}
+
+// holdsUnusedRefused reports whether a user has a connection on which a write was refused, while all its writes in the
+// second half of the limit went elsewhere.
+func (t *trial) holdsUnusedRefused(u User) bool {
+	half := Sum(t.After[len(t.After)/2:], u)
+	return half.Refused() == 0 && len(half.Writes) > 0 &&
+		slices.ContainsFunc(last(t.After).Uses[u].Working(), func(s Session) bool { return s.Refused })
 }
 
 // followsATimeout reports whether a session began to wait only after its process had given up another silent one.

@@ -50,3 +50,13 @@ func TestJudge_TakesNoSlowTransactionForALeakedOne(t *testing.T) {
 	assert.Equal(t, "api void; worker passed", verdicts(o))
 	assert.True(t, o.Trials["api"].Suspect)
 }
+
+func TestJudge_TellsAnUnusedReadOnlyConnectionFromOneInUse(t *testing.T) {
+	b, holding := apiWithWorker(), enqueuing.with(func(u *Use) { u.Sessions[0].Refused = true })
+	readOnly := plan.Case{Kind: plan.ReadOnly, Database: "postgres"}
+	r := recordOf(b, readOnly, normal, uses{api: holding, worker: working}, times(60, 201))
+	r.After[0].Uses = uses{api: holding.refused("25006"), worker: working}
+	assert.Contains(t, Judge(b, r).Findings["api"][0].Summary, "still has a connection to a read-only server")
+	r.After[len(r.After)-1].Uses = r.After[0].Uses
+	assert.Contains(t, Judge(b, r).Findings["api"][0].Summary, "still sends its writes to a read-only server")
+}
