@@ -19,7 +19,9 @@ advice:
       +     },
       + }
     timeout: 10s
-    price: a network outage of 10 s now ends the connections to the broker. Needs Linux
+    price: &price >-
+      a network outage of 10 s now ends the connections to the broker. A task whose acknowledgement is lost with them
+      runs twice, so make tasks idempotent first. Needs Linux
   - cause: no-keepalive
     versions: ">=5"
     tested: 5.7.0
@@ -35,7 +37,7 @@ advice:
       +     },
       + }
     timeout: 10s
-    price: a network outage of 10 s now ends the connections to the broker. Needs Linux
+    price: *price
   - cause: unhandled-error
     versions: ">=5.3"
     tested: 5.7.0
@@ -46,7 +48,7 @@ advice:
       + celery.conf.broker_channel_error_retry = True
     price: >-
       the worker now also retries after a permanent error of Redis, such as NOPERM; watch its log. A task that it has
-      just taken can still stay reserved until visibility_timeout
+      just taken can still stay reserved until visibility_timeout, and a connection to the old server can stay open
   - cause: blind-retry
     versions: ">=5"
     tested: 5.7.0
