@@ -129,3 +129,25 @@ func TestDrill_FindsAHangBehindAPoolsCheck(t *testing.T) {
 	options := rig.Options{Kinds: []string{"silence"}, Database: "postgres", Libraries: withoutAdvice()}
 	require.Equal(t, []string{"hung no-timeout"}, findingsOf(rig.Start(t, app).Drill(t, options).Apps...))
 }
+
+// Each finding has a command that repeats it with --database. This job leads from Redis to PostgreSQL.
+func TestDrill_KeepsTheCauseWithFaultsForOneDatabase(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	for database, want := range map[string]string{"postgres": "lost failed-job", "redis": "lost lost-job"} {
+		t.Run(database, func(t *testing.T) {
+			t.Parallel()
+			app, err := rig.ReadApp("celery-"+database, "testdata/libraries/celery")
+			require.NoError(t, err)
+			options := rig.Options{Kinds: []string{"reset"}, Database: database, Libraries: withoutAdvice()}
+			found := rig.Start(t, app).Drill(t, options)
+			require.Contains(t, findingsOf(found.App("worker")), want)
+			if database == "postgres" {
+				require.Equal(t, "it opened no connection to PostgreSQL", found.App("app").Reason)
+			}
+			for _, trial := range found.App("worker").Trials {
+				require.Equal(t, database, trial.Database)
+			}
+		})
+	}
+}

@@ -3,7 +3,6 @@ package marks
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -117,27 +116,4 @@ func (s Search) CountRows(ctx context.Context, database, table string) (count in
 		return -1
 	}
 	return count
-}
-
-var keyspace = regexp.MustCompile(`(?m)^db(\d+):`)
-
-// Spaces returns all databases of a server that can have data.
-func (s Search) Spaces(ctx context.Context, database string) (spaces []string, err error) {
-	if database == naming.Postgres {
-		c, err := s.Servers.Postgres(ctx, "postgres")
-		if err != nil {
-			return nil, err
-		}
-		rows, _ := c.Query(ctx, "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate")
-		return pgx.CollectRows(rows, pgx.RowTo[string])
-	}
-	c, err := s.Servers.Redis(ctx, 0)
-	if err != nil {
-		return nil, err
-	}
-	info, err := c.Info(ctx, "keyspace").Result()
-	for _, match := range keyspace.FindAllStringSubmatch(info, -1) {
-		spaces = append(spaces, match[1])
-	}
-	return spaces, err
 }

@@ -242,8 +242,9 @@ func (r *Run) learnHabits(ctx context.Context, c *calm) {
 	locks := false
 	for _, u := range b.Users() {
 		r.disturb(u.App)
-		app := r.Result.App(u.App)
-		app.Databases = append(app.Databases, u.Database)
+		if app := r.Result.App(u.App); slices.Contains(r.Plan.Databases, u.Database) {
+			app.Databases = append(app.Databases, u.Database)
+		}
 		locks = locks || slices.Contains(b.Habits[u].Duties, judge.AdvisoryLock)
 		b.Logs[u.App] = r.logs(ctx, u.App, c.Start[0].NodeTime)
 	}
@@ -260,7 +261,7 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 		r.Result.Skip("%s: a lost %s; without a {{$uuid}}, it is taken for a cache", w.App, w.Name)
 	}
 	travels := slices.ContainsFunc(slices.Collect(maps.Values(chain.Paths)), func(p judge.Path) bool { return len(p) > 0 })
-	uses := slices.ContainsFunc(r.baseline.Users(), func(u judge.User) bool {
+	uses := slices.ContainsFunc(r.targets(), func(u judge.User) bool {
 		return slices.Contains(chain.Drives, u.App)
 	})
 	apps := result.List(chain.Apps)
@@ -297,15 +298,28 @@ func (r *Run) noteUnseen() {
 				plan.Product(u.Database))
 		}
 	}
-	for _, u := range r.baseline.Users() {
+	for _, u := range r.targets() {
 		if seldom := r.baseline.Habits[u].Seldom; len(seldom) > 0 {
 			r.Result.Skip("%s: whether it goes on with what it sends less than once a second, such as %s", u.App,
 				judge.Shorten(seldom[0]))
 		}
 	}
 	for _, app := range r.Result.Apps {
-		if slices.Contains(r.Disturbed(), app.Name) && len(app.Databases) == 0 && r.unfit[app.Name] == "" {
+		if slices.Contains(r.Disturbed(), app.Name) && len(app.Databases) == 0 && r.unfit[app.Name] == "" &&
+			!r.onlyWatched(app.Name) {
 			r.unfit[app.Name] = "it had connections before the drill, and opened none during it"
 		}
 	}
+}
+
+// onlyWatched reports whether all connections of an app, before and during the drill, go to a database without faults.
+func (r *Run) onlyWatched(app string) (only bool) {
+	for _, u := range slices.Concat(r.baseline.Connected, r.baseline.Users()) {
+		if u.App == app {
+			if only = !slices.Contains(r.Plan.Databases, u.Database); !only {
+				return false
+			}
+		}
+	}
+	return only
 }

@@ -44,7 +44,7 @@ func (r *Run) tasks() (list []task) {
 				}
 			}
 		}
-		for _, u := range r.baseline.Users() {
+		for _, u := range r.targets() {
 			for _, c := range r.Plan.Aimed(u.Database, r.baseline.Habits[u].Regular) {
 				if kind == plan.LostReply && !r.Brief {
 					list = append(list, task{Case: c, apps: []string{u.App}})
@@ -53,6 +53,13 @@ func (r *Run) tasks() (list []task) {
 		}
 	}
 	return list
+}
+
+// targets returns the users of the databases that get the faults.
+func (r *Run) targets() []judge.User {
+	return slices.DeleteFunc(r.baseline.Users(), func(u judge.User) bool {
+		return !slices.Contains(r.Plan.Databases, u.Database)
+	})
 }
 
 // concerns reports whether a case is meant for an app with these habits. Otherwise there is nothing to say about it.
@@ -69,7 +76,7 @@ func (r *Run) concerns(c plan.Case, h judge.Habits) bool {
 
 // noteGaps says what the plan leaves out.
 func (r *Run) noteGaps(tasks []task) {
-	for _, u := range r.baseline.Users() {
+	for _, u := range r.targets() {
 		if count := len(r.baseline.Habits[u].Regular); count > plan.MaxAimed && r.Plan.Write == "" && !r.Brief {
 			r.Result.Skip("%s: %d of its %d distinct writes to %s; --write aims at one", u.App, count-plan.MaxAimed, count,
 				plan.Product(u.Database))

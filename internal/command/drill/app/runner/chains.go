@@ -143,7 +143,7 @@ func (r *Run) awaitStart(ctx context.Context, start int, restarted []string) err
 		kinds, connected := 0, true
 		for _, app := range restarted {
 			opened := 0
-			for _, database := range r.Plan.Databases {
+			for _, database := range r.watched() {
 				did := judge.Sum(r.observer.between(start, at), judge.User{App: app, Database: database})
 				kinds, opened = kinds+len(did.Statements), opened+did.Opened
 			}

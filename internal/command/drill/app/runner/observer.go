@@ -173,7 +173,7 @@ func (o *observer) addSessions(s judge.Sample, uid string, facts tap.Facts, hold
 // lockHolders returns the processes of PostgreSQL that hold an advisory lock between their transactions. During a
 // failover there are none.
 func (o *observer) lockHolders(ctx context.Context) []uint32 {
-	if o.noLocks || !slices.Contains(o.databases, naming.Postgres) {
+	if o.noLocks || !slices.ContainsFunc(o.members(), func(p Pod) bool { return p.Database == naming.Postgres }) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)

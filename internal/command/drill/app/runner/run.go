@@ -73,12 +73,20 @@ type Run struct {
 	quiet bool
 }
 
+// watched returns the databases that get a tap. A mark can pass through both, also if only one gets the faults.
+func (o Options) watched() []string {
+	if o.File == nil {
+		return o.Plan.Databases
+	}
+	return []string{naming.Postgres, naming.Redis}
+}
+
 // New returns a run that has changed nothing yet. It fails if a request would not go to an app of the stage.
 func New(stage Stage, o Options) (*Run, error) {
 	prefix := uuid.NewString()[:8]
 	r := &Run{
 		Options: o, stage: stage, layout: stage.Describe(), unfit: map[string]string{},
-		observer: newObserver(stage, o.Plan.Databases, prefix), searcher: newSearcher(stage, prefix),
+		observer: newObserver(stage, o.watched(), prefix), searcher: newSearcher(stage, prefix),
 		sender: &requests.Sender{File: o.File, Apps: stage, Random: rand.IntN, Now: time.Now},
 		Result: &result.Result{
 			Scenario: "app", Title: "Do the apps survive a failover?", Began: time.Now(), NotTested: []string{},
@@ -147,7 +155,7 @@ func (r *Run) intercept(ctx context.Context) error {
 	}
 	members := r.observer.members()
 	for _, u := range r.baseline.Connected {
-		if slices.Contains(r.Plan.Databases, u.Database) {
+		if slices.Contains(r.watched(), u.Database) {
 			r.disturb(u.App)
 		}
 	}

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
 	"github.com/paws360/pawskind/internal/command/drill/app/marks"
 	"github.com/paws360/pawskind/internal/command/drill/app/requests"
-	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/sleep"
 )
 
@@ -54,26 +52,15 @@ func (s *searcher) countRows(ctx context.Context, database, table string) int {
 	return s.CountRows(ctx, database, table)
 }
 
-// spaces returns the databases that some apps use. Of a server without a tap, that can be any.
-func (r *Run) spaces(ctx context.Context, apps []string) (map[string][]string, error) {
+// spaces returns the databases that some apps use.
+func (r *Run) spaces(apps []string) map[string][]string {
 	spaces := map[string][]string{}
 	for u, h := range r.baseline.Habits {
 		if slices.Contains(apps, u.App) {
 			spaces[u.Database] = slices.Compact(slices.Sorted(slices.Values(append(spaces[u.Database], h.Spaces...))))
 		}
 	}
-	scene, _ := r.observer.present()
-	for _, database := range []string{naming.Postgres, naming.Redis} {
-		if !slices.Contains(r.Plan.Databases, database) && scene.leader(database).UID != "" {
-			r.searcher.servers.Lock()
-			all, err := r.searcher.Spaces(ctx, database)
-			r.searcher.servers.Unlock()
-			if spaces[database] = all; err != nil {
-				return nil, fmt.Errorf("list the databases of %s: %w", database, err)
-			}
-		}
-	}
-	return spaces, nil
+	return spaces
 }
 
 func marksOf(chains map[int][]requests.Round) (ids []string) {
@@ -93,10 +80,7 @@ func (r *Run) learnMarks(ctx context.Context, c *calm) error {
 	if r.sender.File.Pages {
 		return nil
 	}
-	spaces, err := r.spaces(ctx, r.Disturbed())
-	if err != nil {
-		return err
-	}
+	spaces := r.spaces(r.Disturbed())
 	var before marks.Found
 	for deadline, end := time.Now().Add(drainTimeout), time.Now().Add(judge.QueueWait); ; {
 		found, seen, err := r.searcher.find(ctx, marks.Scope{Series: []int{c.series}, Spaces: spaces})
@@ -144,9 +128,8 @@ func (r *Run) search(ctx context.Context, trials []*trial) error {
 	began, found := time.Now(), marks.Found{}
 	var err error
 	if len(scope.Series) > 0 {
-		if scope.Spaces, err = r.spaces(ctx, apps); err == nil {
-			found, _, err = r.searcher.find(ctx, scope)
-		}
+		scope.Spaces = r.spaces(apps)
+		found, _, err = r.searcher.find(ctx, scope)
 		if err == nil { // afterwards, so that each mark that was found has its steps
 			_, err = r.observer.sample(ctx)
 		}
