@@ -164,6 +164,19 @@ func (t *Tap) aims(l *link, write string, moment Moment, fire bool) bool {
 	return false
 }
 
+// losesReplyTo reports whether a transaction that begins with some writes may be one whose reply is to be lost.
+func (t *Tap) losesReplyTo(l *link, writes string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, a := range t.armed {
+		if a.Moment == AfterCommit && len(a.hit) == 0 && strings.HasPrefix(a.Write+", ", writes+", ") &&
+			(len(a.Clients) == 0 || slices.Contains(a.Clients, l.from)) {
+			return true
+		}
+	}
+	return false
+}
+
 // Heal ends all faults, and resets the connections that they have left.
 func (t *Tap) Heal() {
 	t.mu.Lock()

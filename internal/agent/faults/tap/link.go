@@ -19,6 +19,9 @@ type link struct {
 	address string
 	dialect dialect
 
+	// awaitsQueued is set once the client has waited for a QUEUED. Only passReplies uses it.
+	awaitsQueued bool
+
 	// The tap's lock guards the rest.
 	server net.Conn
 	state  State
@@ -204,8 +207,27 @@ func (l *link) passReplies(s *stream, client net.Conn) {
 		if r.done || r.pushed {
 			l.tap.deliver(l, s.takeMarks())
 		}
-		if !holding && s.in.Buffered() == 0 {
+		if !holding && s.in.Buffered() == 0 && !l.holdsQueued(r) {
 			_ = s.flush() // what the server commits also counts after the client has gone
 		}
 	}
+}
+
+// pipelineGap is the longest pause between the commands of a client that does not wait for their replies.
+const pipelineGap = 200 * time.Millisecond
+
+// holdsQueued reports whether a QUEUED has to wait for the next reply. On a real network, a client that sends on
+// without it loses it together with the reply to EXEC, and may repeat its command. Here it would often arrive in time.
+func (l *link) holdsQueued(r reply) bool {
+	if r.queued == "" || l.awaitsQueued || !l.tap.losesReplyTo(l, r.queued) {
+		return false
+	}
+	for end := time.Now().Add(pipelineGap); time.Now().Before(end); time.Sleep(time.Millisecond) {
+		var c Connection
+		if l.dialect.describe(&c); c.Waiting {
+			return true
+		}
+	}
+	l.awaitsQueued = true
+	return false
 }

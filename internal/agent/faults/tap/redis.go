@@ -14,7 +14,8 @@ type redis struct {
 	mu   sync.Mutex
 	sent []command
 	// queued has the commands since MULTI; it is nil outside of a transaction.
-	queued *transaction
+	queued       *transaction
+	queuedWrites []string
 	// subscribed is set once the client has subscribed. In RESP 2, messages then look like replies.
 	subscribed bool
 	session
@@ -26,6 +27,8 @@ type command struct {
 	commits    transaction
 	// duty is set for a blocking read.
 	duty string
+	// queued is as in reply.
+	queued string
 }
 
 func newRedis(known *scripts) *redis {
@@ -57,13 +60,15 @@ func (r *redis) readRequest(s *stream) (string, error) {
 			r.known.Settings = addTo(r.known.Settings, "SELECT "+r.known.Space)
 		}
 	case verb == "MULTI":
-		r.queued = &transaction{}
+		r.queued, r.queuedWrites = &transaction{}, nil
 	case verb == "DISCARD":
 		r.queued = nil
 	case verb == "EXEC" && r.queued != nil:
 		c.commits, r.queued = *r.queued, nil
 	case r.queued != nil:
 		r.queued.add(e)
+		r.queuedWrites = addTo(r.queuedWrites, e.writes...)
+		c.queued = strings.Join(r.queuedWrites, ", ")
 	default:
 		c.commits.add(e)
 		c.commits.pops = slices.Contains(popping, verb)
@@ -101,7 +106,7 @@ func (r *redis) readReply(s *stream) (reply, error) {
 	}
 	c := r.sent[0]
 	r.sent = r.sent[1:]
-	done := reply{done: true, statements: []string{c.text}}
+	done := reply{done: true, statements: []string{c.text}, queued: c.queued}
 	switch {
 	case v.kind == '-' || v.kind == '!':
 		r.reads = slices.DeleteFunc(slices.Clone(r.reads), func(duty string) bool { return duty == c.duty })

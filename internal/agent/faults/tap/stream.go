@@ -110,4 +110,6 @@ type reply struct {
 	committed  []transaction
 	// open is the name of the transaction that goes on, as far as it is known.
 	open string
+	// queued is the same for Redis, which only queues the commands of a transaction.
+	queued string
 }

@@ -83,6 +83,32 @@ func TestAim_CutsOneWriteAtItsMoment(t *testing.T) {
 	}
 }
 
+func TestAim_LosesTheQueuedRepliesThatAClientDoesNotAwait(t *testing.T) {
+	for _, awaits := range []bool{false, true} {
+		server, _ := serve(t, "+QUEUED\r\n")
+		tap, connect := open(t, server)
+		c := connect()
+		tap.Aim(Aim{Write: "RPUSH items, RPUSH receipts", Moment: AfterCommit})
+		_, err := ask(c, "MULTI")
+		require.NoError(t, err)
+		began := time.Now()
+		if awaits {
+			_, err = ask(c, "RPUSH items 1")
+		} else {
+			tap.Read()
+			_, err = fmt.Fprint(c, "RPUSH items 1\r\n")
+			answered := func() bool { return tap.Read().Clients["127.0.0.1"].Answered > 0 }
+			require.Eventually(t, answered, time.Minute, time.Millisecond)
+		}
+		require.NoError(t, err)
+		got, _ := ask(c, "RPUSH receipts 1\r\nEXEC")
+		if !awaits && time.Since(began) < pipelineGap { // a client on a busy machine can look like one that waits
+			require.Empty(t, got)
+		}
+		require.Eventually(t, func() bool { return len(tap.Read().Cuts) == 1 }, time.Minute, time.Millisecond)
+	}
+}
+
 func TestSilence_ShowsWhichClientsWait(t *testing.T) {
 	server, count := serve(t, ":1\r\n")
 	tap, connect := open(t, server)
