@@ -188,7 +188,7 @@ func (t *trial) judgeHealthyServer() {
 		case s.failed == 0 || app == "":
 		case s.took > slowRound && !slices.Contains(t.Repeated, app): // a busy machine can exceed its timeouts
 			t.Again = t.Apps
-			t.void(app, "a slow request failed once", true)
+			t.void(app, slowFailure, true)
 		default:
 			t.fail(app, f, t.suspect(t.user(app)))
 		}
@@ -197,6 +197,8 @@ func (t *trial) judgeHealthyServer() {
 		t.judgeRemaining()
 	}
 }
+
+const slowFailure = "a slow request failed once"
 
 // answersFor returns the app that answers for the failures of a chain: that with the request if it uses the database,
 // or else the first one behind it. It returns nothing if the fault was not meant for that app.
@@ -246,6 +248,11 @@ func (t *trial) judgeRecovered(app string) {
 	// was reset fails at once.
 	case t.Case.Idle && len(t.exits) == 0 && failed.failed > 0 && during.Opened <= t.resumed(u) &&
 		failed.failed <= len(last(t.Before).Uses[u].Sessions) && failed.took < 5*slowRound:
+		if failed.took > slowRound && !slices.Contains(t.Repeated, app) {
+			t.Again = append(t.Again, app)
+			t.void(app, slowFailure, true)
+			return
+		}
 		t.fail(app, result.Finding{
 			Kind: result.DeadConnection, Cause: result.NoValidation, First: failed.failure.Title + " " + failed.failure.Failure,
 			Summary: app + " fails requests on dead connections after the database is back",

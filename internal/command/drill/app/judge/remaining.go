@@ -135,6 +135,11 @@ func (t *trial) report(app string, s *symptom) {
 		f.Cause, f.Why = result.NoReconnect, whyDisconnected(did, 0)
 	case s.cause == result.NoTimeout && t.followsATimeout(t.user(app), s.session):
 		f.Why = "it has a timeout, but its pool hands out one dead connection after the other"
+	case s.cause == result.Unexplained && s.refusal == "" && !unreached &&
+		t.anyStreak(func(s streak) bool { return s.failure.Status != 0 && s.took > slowRound }):
+		t.Broken = append(t.Broken, app)
+		t.void(app, "it has reconnected and "+s.text+", but slowly, as by a timeout on a busy machine", true)
+		return
 	case s.cause == result.StaysReadOnly && t.holdsUnusedRefused(t.user(app)):
 		f.Summary = strings.Replace(f.Summary, s.text, "still has a connection to a read-only server", 1)
 		f.Why = "it no longer writes on that connection, but has not closed it. " +

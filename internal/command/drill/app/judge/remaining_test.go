@@ -2,6 +2,7 @@ package judge
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
@@ -59,4 +60,25 @@ func TestJudge_TellsAnUnusedReadOnlyConnectionFromOneInUse(t *testing.T) {
 	assert.Contains(t, Judge(b, r).Findings["api"][0].Summary, "still has a connection to a read-only server")
 	r.After[len(r.After)-1].Uses = r.After[0].Uses
 	assert.Contains(t, Judge(b, r).Findings["api"][0].Summary, "still sends its writes to a read-only server")
+}
+
+func TestJudge_DoubtsSlowFailuresOnNewConnections(t *testing.T) {
+	b, connecting := apiWithWorker(), enqueuing.with(func(u *Use) { u.Opened = 1 })
+	r := recordOf(b, plan.Case{Kind: plan.Reset, Database: "postgres"}, normal, uses{api: connecting, worker: working},
+		times(60, 503))
+	assert.Equal(t, "api not-recovered unknown; worker passed", verdicts(Judge(b, r)))
+	for i, round := range r.Rounds[0] {
+		r.Rounds[0][i].End = round.Start.Add(2 * time.Second)
+	}
+	assert.Equal(t, "api void; worker passed", verdicts(Judge(b, r)))
+	assert.True(t, Judge(b, r).Trials["api"].Suspect)
+}
+
+func TestJudge_BlamesDeadConnectionsForASlowFailureOnlyTheSecondTime(t *testing.T) {
+	b, idle := apiWithWorker(), plan.Case{Kind: plan.Reset, Database: "postgres", Idle: true}
+	r := recordOf(b, idle, normal, normal, append(times(1, 503), times(50, 201)...))
+	r.Rounds[0][0].End = r.Rounds[0][0].Start.Add(2 * time.Second)
+	assert.Equal(t, "api void; worker passed", verdicts(Judge(b, r)))
+	r.Repeated = Judge(b, r).Again
+	assert.Equal(t, "api dead-connection no-validation; worker passed", verdicts(Judge(b, r)))
 }
