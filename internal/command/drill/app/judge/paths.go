@@ -141,6 +141,18 @@ func (b *Baseline) reaching(path Path, place marks.Place) Path {
 	return path
 }
 
+// InsertsInto reports whether an app inserts rows into a place that is neither a queue nor a log.
+func (b *Baseline) InsertsInto(place marks.Place) bool {
+	for u, h := range b.Habits {
+		for name := range h.Writes {
+			if verbOf(name) == "INSERT" && place.WrittenBy(u.Database, name) {
+				return !marks.IsQueue(place.Name) && !marks.IsLog(place.Name)
+			}
+		}
+	}
+	return false
+}
+
 // writing returns the index of the first stop that names a place, or -1.
 func (p Path) writing(place marks.Place) int {
 	return slices.IndexFunc(p, func(s Stop) bool { return place.WrittenBy(s.Database, s.Name) })

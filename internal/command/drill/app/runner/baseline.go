@@ -273,6 +273,11 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 		for _, app := range chain.Apps {
 			r.unfit[app] = fmt.Sprintf("no {{$uuid}} of %s lands in a table, or in a key that does not expire", r.File.Name)
 		}
+	case uses && slices.ContainsFunc(unstable, r.baseline.InsertsInto): // the faults can still show other defects
+		for _, app := range chain.Apps {
+			r.Result.App(app).Reason = "its rows cannot be counted: even without a fault, equal requests leave " +
+				"different numbers. Look for errors in its log, or use a request that adds a row each time"
+		}
 	case uses:
 		r.Result.Skip("%s: lost and doubled writes under load; they are counted by a {{$uuid}} that is stored", apps)
 	}

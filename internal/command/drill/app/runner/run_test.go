@@ -5,7 +5,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
+	"github.com/paws360/pawskind/internal/command/drill/app/marks"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/requests"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
@@ -54,6 +56,29 @@ func TestNoteUnseen_KeepsAnAppThatDidNotReturnFromPassing(t *testing.T) {
 	r.Result.Judge()
 	require.Equal(t, result.Void, r.Result.Verdict)
 	require.Equal(t, []string{"Redis: --like or --database leaves it out"}, r.Result.NotTested)
+}
+
+func TestNoteUncounted_KeepsAnAppThatLosesRowsWithoutAFaultFromPassing(t *testing.T) {
+	round := func(id string) requests.Round {
+		return requests.Round{Answers: []requests.Answer{{}}, Marks: []requests.Mark{{ID: id}}}
+	}
+	found := marks.Found{"stored": {{Database: "postgres", Name: "orders"}: 1}}
+	chain := judge.Chain{
+		Apps: []string{"api"}, Drives: []string{"api"},
+		Expected: marks.Learn([]requests.Round{round("stored"), round("missing")}, found),
+	}
+	for write, want := range map[string]result.Verdict{"INSERT orders": result.Void, "UPDATE orders": result.Passed} {
+		r := &Run{Result: &result.Result{}, sender: &requests.Sender{File: &requests.File{}}}
+		r.Plan.Databases = []string{"postgres"}
+		var h judge.Habits
+		h.Writes = map[string]tap.Write{write: {Count: 2}}
+		r.baseline.Habits = map[judge.User]judge.Habits{{App: "api", Database: "postgres"}: h}
+		api := r.Result.App("api")
+		api.Databases, api.Trials = r.Plan.Databases, []result.Trial{{Verdict: result.Passed, MetWrite: true}}
+		r.noteUncounted(chain)
+		r.Result.Judge()
+		require.Equal(t, want, r.Result.Verdict, write)
+	}
 }
 
 func TestTasks_SayWhatAServerWithoutAReplicaLeavesOut(t *testing.T) {
