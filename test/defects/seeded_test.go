@@ -151,3 +151,22 @@ func TestDrill_KeepsTheCauseWithFaultsForOneDatabase(t *testing.T) {
 		})
 	}
 }
+
+// BullMQ blocks only on an empty queue. After the first fault, this worker is slower than the requests.
+func TestDrill_BlamesNoWorkerThatIsTooBusyToBlock(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app, err := rig.ReadApp("busy-worker", "testdata/libraries/bullmq")
+	require.NoError(t, err)
+	app, err = app.Patched(`+ let jobTime = 0;
++ connection.on("reconnecting", () => (jobTime = 250));
+  async function store(job) {
+...
+- await connection.rpush("receipts", job.data.id);
++ await new Promise((done) => setTimeout(done, jobTime));
++ await connection.sadd("receipts", job.data.id);
+`)
+	require.NoError(t, err)
+	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"reset"}, Libraries: withoutAdvice()})
+	require.Empty(t, findingsOf(found.Apps...))
+}

@@ -68,6 +68,9 @@ func (t *trial) judgeRemaining() {
 		case s.cause == result.OpenTransaction && s.refusal == "" && !t.leaksTransaction(app):
 			t.Broken = append(t.Broken, app)
 			t.void(app, "its transactions stay open longer than without a fault, as on a busy machine", true)
+		case s.cause == result.DutyLost && t.worksOffBacklog(app):
+			t.Broken = append(t.Broken, app)
+			t.void(app, "it does jobs again, but too slowly to empty its queue and show that it waits for new ones", true)
 		case t.slownessExplains(app, s) && t.starved(app):
 			t.Broken = append(t.Broken, app)
 			t.void(app, "it "+s.text+", but this machine was too busy to tell why", true)
@@ -86,6 +89,33 @@ func (t *trial) leaksTransaction(app string) bool {
 	middle := t.After[len(t.After)/2].Uses[t.user(app)]
 	return slices.ContainsFunc(last(t.After).Uses[t.user(app)].Working(), func(s Session) bool {
 		return hasTransaction(middle, s)
+	})
+}
+
+// idleRead matches the blocking reads that Bull and BullMQ send only when a queue is empty, with the queue's prefix.
+var idleRead = regexp.MustCompile(`^(?:BZPOPMIN|BRPOPLPUSH) (\S+:)(?:marker|wait)\b`)
+
+// worksOffBacklog reports whether an app lacks only such reads, and still does the jobs of their queues at the end.
+func (t *trial) worksOffBacklog(app string) bool {
+	u := t.user(app)
+	return !slices.ContainsFunc(t.role(u, t.After).Duties, func(duty string) bool {
+		return !slices.Contains(last(t.After).Uses[u].Duties(), duty) && !t.tooBusyFor(app, duty)
+	})
+}
+
+// tooBusyFor reports whether a command is an idleRead, and the app commits jobs of the requests that feed its queue in
+// the last quarter of the samples.
+func (t *trial) tooBusyFor(app, command string) bool {
+	queue := idleRead.FindStringSubmatch(command)
+	committed := func(w Write) bool {
+		return w.App == app && Sum(t.After[len(t.After)*3/4:], w.User).Writes[w.Name].Count > 0
+	}
+	return queue != nil && slices.ContainsFunc(t.Chains, func(c Chain) bool {
+		jobs := !slices.Contains(c.Apps, app) && slices.ContainsFunc(c.Caused, committed)
+		for _, path := range c.Paths {
+			jobs = jobs || slices.ContainsFunc(path, func(s Stop) bool { return s.Job && committed(s.Write) })
+		}
+		return jobs && slices.ContainsFunc(c.Caused, func(w Write) bool { return strings.Contains(w.Name, queue[1]) })
 	})
 }
 

@@ -82,3 +82,24 @@ func TestJudge_BlamesDeadConnectionsForASlowFailureOnlyTheSecondTime(t *testing.
 	r.Repeated = Judge(b, r).Again
 	assert.Equal(t, "api dead-connection no-validation; worker passed", verdicts(Judge(b, r)))
 }
+
+func TestJudge_TellsAWorkerWithABacklogFromAParkedOne(t *testing.T) {
+	for _, c := range []struct {
+		queue string
+		after Use
+		want  string
+	}{
+		{"mail", busy("SADD sent"), "worker void"},
+		{"mail", busy(), "worker not-recovered not-resumed"},
+		{"other", busy("SADD sent"), "worker not-recovered not-resumed"},
+	} {
+		read, adding := "BZPOPMIN bull:"+c.queue+":marker", busy("EVAL bull:mail:wait")
+		blocks := func(u *Use) { u.Sessions[0].Duties, u.Statements[read] = []string{read}, 1 }
+		usual := uses{apiRedis: adding, workerRedis: busy("SADD sent").with(blocks)}
+		b := baselineOf(usual, uses{workerRedis: busy().with(blocks)})
+		b.LearnCommits(&b.Chains[0], alone(usual))
+		r := recordOf(b, plan.Case{Kind: plan.Reset, Database: "redis"}, usual,
+			uses{apiRedis: adding, workerRedis: c.after}, times(60, 201))
+		assert.Equal(t, "api passed; "+c.want, verdicts(Judge(b, r)))
+	}
+}

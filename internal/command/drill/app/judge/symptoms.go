@@ -110,7 +110,8 @@ func (t *trial) undone(u User, h Habits, did tap.Activity, connections int) *sym
 		return before.Statements[text] > 0 && did.Statements[text] == 0
 	})
 	caused := slices.IndexFunc(t.caused, func(w Write) bool {
-		return w.User == u && before.Writes[w.Name].Count > 0 && did.Writes[w.Name].Count == 0
+		return w.User == u && before.Writes[w.Name].Count > 0 && did.Writes[w.Name].Count == 0 &&
+			!t.tooBusyFor(u.App, w.Name)
 	})
 	switch {
 	case poll >= 0 && (did.Answered > 0 || t.fed()):
