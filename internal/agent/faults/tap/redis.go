@@ -15,7 +15,7 @@ type redis struct {
 	sent []command
 	// queued has the commands since MULTI; it is nil outside of a transaction.
 	queued       *transaction
-	queuedWrites []string
+	queuedWrites []string // its name() for each command would take quadratic time
 	// subscribed is set once the client has subscribed. In RESP 2, messages then look like replies.
 	subscribed bool
 	session
