@@ -98,8 +98,9 @@ var idleRead = regexp.MustCompile(`^(?:BZPOPMIN|BRPOPLPUSH) (\S+:)(?:marker|wait
 // worksOffBacklog reports whether an app lacks only such reads, and still does the jobs of their queues at the end.
 func (t *trial) worksOffBacklog(app string) bool {
 	u := t.user(app)
-	return !slices.ContainsFunc(t.role(u, t.After).Duties, func(duty string) bool {
-		return !slices.Contains(last(t.After).Uses[u].Duties(), duty) && !t.tooBusyFor(app, duty)
+	duties, tooBusy := t.role(u, t.After).Duties, func(duty string) bool { return t.tooBusyFor(app, duty) }
+	return slices.ContainsFunc(duties, tooBusy) && !slices.ContainsFunc(duties, func(duty string) bool {
+		return !slices.Contains(last(t.After).Uses[u].Duties(), duty) && !tooBusy(duty)
 	})
 }
 

@@ -103,3 +103,11 @@ func TestJudge_TellsAWorkerWithABacklogFromAParkedOne(t *testing.T) {
 		assert.Equal(t, "api passed; "+c.want, verdicts(Judge(b, r)))
 	}
 }
+
+func TestJudge_TakesALateListenForNoBacklog(t *testing.T) {
+	b, deaf := apiWithWorker(), working.with(func(u *Use) { u.Sessions[0].Duties = nil })
+	r := recordOf(b, plan.Case{Kind: plan.Reset, Database: "postgres"}, normal, uses{api: enqueuing, worker: deaf},
+		times(60, 201))
+	r.After[len(r.After)-1].Uses = normal
+	assert.Equal(t, "api passed; worker not-recovered not-resumed", verdicts(Judge(b, r)))
+}
