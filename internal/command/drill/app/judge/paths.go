@@ -141,16 +141,20 @@ func (b *Baseline) reaching(path Path, place marks.Place) Path {
 	return path
 }
 
-// InsertsInto reports whether an app inserts rows into a place that is neither a queue nor a log.
-func (b *Baseline) InsertsInto(place marks.Place) bool {
-	for u, h := range b.Habits {
-		for name := range h.Writes {
-			if verbOf(name) == "INSERT" && place.WrittenBy(u.Database, name) {
-				return !marks.IsQueue(place.Name) && !marks.IsLog(place.Name)
+// Inserters returns the apps that add rows to one of the places, unless that is a queue or a log. An upsert does not
+// count: it can replace the mark of an earlier request.
+func (b *Baseline) Inserters(places []marks.Place) (apps []string) {
+	for _, u := range b.Users() {
+		for name, w := range b.Habits[u].Writes {
+			if verbOf(name) == "INSERT" && w.Accumulates && slices.ContainsFunc(places, func(p marks.Place) bool {
+				return p.WrittenBy(u.Database, name) && slices.Contains(b.Habits[u].Spaces, p.Space) &&
+					!marks.IsQueue(p.Name) && !marks.IsLog(p.Name)
+			}) {
+				apps = append(apps, u.App)
 			}
 		}
 	}
-	return false
+	return distinct(apps)
 }
 
 // writing returns the index of the first stop that names a place, or -1.

@@ -264,7 +264,7 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 	uses := slices.ContainsFunc(r.targets(), func(u judge.User) bool {
 		return slices.Contains(chain.Drives, u.App)
 	})
-	apps := result.List(chain.Apps)
+	apps, inserters := result.List(chain.Apps), r.baseline.Inserters(unstable)
 	switch {
 	case len(stable) > 0 && r.command != nil:
 		r.Result.Skip("lost and doubled writes without a {{$uuid}}: they cannot be counted beside a command")
@@ -273,8 +273,8 @@ func (r *Run) noteUncounted(chain judge.Chain) {
 		for _, app := range chain.Apps {
 			r.unfit[app] = fmt.Sprintf("no {{$uuid}} of %s lands in a table, or in a key that does not expire", r.File.Name)
 		}
-	case uses && slices.ContainsFunc(unstable, r.baseline.InsertsInto): // the faults can still show other defects
-		for _, app := range chain.Apps {
+	case uses && len(inserters) > 0: // the faults can still show other defects
+		for _, app := range slices.Concat(chain.Apps, inserters) {
 			r.Result.App(app).Reason = "its rows cannot be counted: even without a fault, equal requests leave " +
 				"different numbers. Look for errors in its log, or use a request that adds a row each time"
 		}

@@ -62,22 +62,36 @@ func TestNoteUncounted_KeepsAnAppThatLosesRowsWithoutAFaultFromPassing(t *testin
 	round := func(id string) requests.Round {
 		return requests.Round{Answers: []requests.Answer{{}}, Marks: []requests.Mark{{ID: id}}}
 	}
-	found := marks.Found{"stored": {{Database: "postgres", Name: "orders"}: 1}}
+	found := marks.Found{"stored": {{Database: "postgres", Space: "shop", Name: "orders"}: 1}}
 	chain := judge.Chain{
 		Apps: []string{"api"}, Drives: []string{"api"},
 		Expected: marks.Learn([]requests.Round{round("stored"), round("missing")}, found),
 	}
-	for write, want := range map[string]result.Verdict{"INSERT orders": result.Void, "UPDATE orders": result.Passed} {
+	for name, c := range map[string]struct {
+		writer, space, write string
+		accumulates          bool
+		want                 result.Verdict
+	}{
+		"insert":           {"api", "shop", "INSERT orders", true, result.Void},
+		"insert of a job":  {"worker", "shop", "INSERT orders", true, result.Void},
+		"upsert":           {"api", "shop", "INSERT orders", false, result.Passed},
+		"update":           {"api", "shop", "UPDATE orders", true, result.Passed},
+		"another database": {"worker", "other", "INSERT orders", true, result.Passed},
+	} {
 		r := &Run{Result: &result.Result{}, sender: &requests.Sender{File: &requests.File{}}}
 		r.Plan.Databases = []string{"postgres"}
 		var h judge.Habits
-		h.Writes = map[string]tap.Write{write: {Count: 2}}
-		r.baseline.Habits = map[judge.User]judge.Habits{{App: "api", Database: "postgres"}: h}
-		api := r.Result.App("api")
-		api.Databases, api.Trials = r.Plan.Databases, []result.Trial{{Verdict: result.Passed, MetWrite: true}}
+		h.Writes, h.Spaces = map[string]tap.Write{c.write: {Count: 2, Accumulates: c.accumulates}}, []string{c.space}
+		r.baseline.Habits = map[judge.User]judge.Habits{{App: "api", Database: "postgres"}: {}}
+		r.baseline.Habits[judge.User{App: c.writer, Database: "postgres"}] = h
+		for _, u := range r.baseline.Users() {
+			app := r.Result.App(u.App)
+			app.Databases, app.Trials = r.Plan.Databases, []result.Trial{{Verdict: result.Passed, MetWrite: true}}
+		}
 		r.noteUncounted(chain)
 		r.Result.Judge()
-		require.Equal(t, want, r.Result.Verdict, write)
+		require.Equal(t, c.want, r.Result.App("api").Verdict, name)
+		require.Equal(t, c.want, r.Result.App(c.writer).Verdict, name)
 	}
 }
 
