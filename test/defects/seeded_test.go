@@ -170,3 +170,20 @@ func TestDrill_BlamesNoWorkerThatIsTooBusyToBlock(t *testing.T) {
 	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"reset"}, Libraries: withoutAdvice()})
 	require.Empty(t, findingsOf(found.Apps...))
 }
+
+// This app pauses once, when the load begins after its rest, as one does that has just started and loads its code.
+func TestDrill_TestsAnAppThatPausesInTheRunWithoutAFault(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app, err := rig.ReadApp("pausing", "testdata/libraries/node-postgres")
+	require.NoError(t, err)
+	app, err = app.Patched(`+ let last = Infinity, pause;
+  async function order(id) {
++   if (Date.now() - last > 2400) pause ??= new Promise((done) => setTimeout(done, 5000));
++   last = Date.now();
++   await pause;
+`)
+	require.NoError(t, err)
+	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"reset", "read-only"}, Libraries: withoutAdvice()})
+	require.Equal(t, []string{"not-recovered stays-read-only"}, findingsOf(found.Apps...))
+}

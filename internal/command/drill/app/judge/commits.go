@@ -32,6 +32,22 @@ type Alone struct {
 	Samples []Sample
 }
 
+// Writers returns the requested apps of a chain that have written each time that one of its requests was sent.
+func (c Chain) Writers(sent []Alone) (writers []User) {
+	for _, app := range c.Apps {
+		for _, u := range []User{{app, naming.Postgres}, {app, naming.Redis}} {
+			if slices.ContainsFunc(sent, func(one Alone) bool {
+				return !slices.ContainsFunc(sent, func(a Alone) bool {
+					return a.Request == one.Request && len(Sum(a.Samples, u).Writes) == 0
+				})
+			}) {
+				writers = append(writers, u)
+			}
+		}
+	}
+	return writers
+}
+
 // LearnCommits sets what the requests of a chain lead to. Each was sent several times. LearnMarks comes first.
 func (b *Baseline) LearnCommits(c *Chain, sent []Alone) {
 	for _, u := range b.Users() {

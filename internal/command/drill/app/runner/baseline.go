@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// Each half of the load without a fault lasts between shortHalf and longHalf. It ends when all apps were active.
+	// Each half of the load without a fault lasts at least shortHalf. It waits until longHalf for all apps to be active.
 	shortHalf, longHalf = 1200 * time.Millisecond, 4 * time.Second
 	// idleWatch is how long the apps are watched without requests.
 	idleWatch = 2500 * time.Millisecond
@@ -178,15 +178,16 @@ func (r *Run) watchCalm(ctx context.Context, c *calm, apps []string) error {
 	c.Start = r.observer.between(c.start, at)
 	var l load
 	var chains []int
-	for i := range r.baseline.Chains {
-		chains = append(chains, i)
+	var writers []judge.User
+	for i, chain := range r.baseline.Chains {
+		chains, writers = append(chains, i), append(writers, chain.Writers(c.alone[i])...)
 	}
 	began := time.Now()
 	r.command.start(ctx)
 	r.startLoad(ctx, &l, chains, c.series, 0)
 	defer l.finish(0)
 	for _, half := range []*[]judge.Sample{&c.First, &c.Second} {
-		if *half, c.commandFailure, err = r.watchHalf(ctx, at, began); err != nil {
+		if *half, c.commandFailure, err = r.watchHalf(ctx, at, began, writers); err != nil {
 			return err
 		}
 		if at += len(*half); c.commandFailure != "" {
@@ -209,8 +210,11 @@ func (r *Run) watchCalm(ctx context.Context, c *calm, apps []string) error {
 	return err
 }
 
-// watchHalf also returns the failure of a run of the command that began after a time.
-func (r *Run) watchHalf(ctx context.Context, from int, since time.Time) ([]judge.Sample, string, error) {
+// watchHalf waits for a write of each writer: one that only pauses would be spared the faults that need a write. It
+// also returns the failure of a run of the command that began after a time.
+func (r *Run) watchHalf(
+	ctx context.Context, from int, since time.Time, writers []judge.User,
+) ([]judge.Sample, string, error) {
 	shortest := max(shortHalf, 3*slices.Max(append([]time.Duration{0}, r.intervals...)))
 	for began := time.Now(); ; {
 		at, err := r.observer.watch(ctx, pollInterval)
@@ -227,7 +231,8 @@ func (r *Run) watchHalf(ctx context.Context, from int, since time.Time) ([]judge
 			active = active && (len(use.Sessions) == 0 || judge.Sum(samples, u).Answered > 0)
 		}
 		ran := r.command == nil || run != nil && run.Start.After(began) || took > commandWatch/2
-		if ran && took > shortest && (active || took > longHalf) {
+		wrote := !slices.ContainsFunc(writers, func(u judge.User) bool { return len(judge.Sum(samples, u).Writes) == 0 })
+		if ran && took > shortest && (active || took > longHalf) && (wrote || took > requestTimeout) {
 			return samples, "", nil
 		}
 	}
