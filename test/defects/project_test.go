@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -48,15 +49,30 @@ type project struct {
 	env    []string
 }
 
-// newProject copies a folder, unless that is empty.
+// newProject copies a folder, unless that is empty. The copy always has the same path: pawskind refuses a cluster of
+// another folder, so only from there can a run delete the cluster that a killed one has left.
 func newProject(t *testing.T, source string) *project {
-	p := &project{folder: filepath.Join(t.TempDir(), "defects")}
+	home := filepath.Join(os.TempDir(), fmt.Sprint("pawskind-defects-", os.Getuid()))
+	p := &project{folder: filepath.Join(home, "defects")}
+	require.NoError(t, os.MkdirAll(p.folder, 0o755))
+	lock, err := os.Open(home)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = lock.Close() })
+	require.NoError(t, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB), "another run uses the cluster")
+
+	p.remove(t)
 	require.NoError(t, os.Mkdir(p.folder, 0o755))
+	t.Cleanup(func() { p.remove(t) })
 	if source != "" {
 		require.NoError(t, os.CopyFS(p.folder, os.DirFS(source)))
 	}
-	t.Cleanup(func() { p.run(t, 0, "reset", "--confirm", "yes-delete-all-data") })
 	return p
+}
+
+// remove deletes the cluster, its data and the folder.
+func (p *project) remove(t *testing.T) {
+	p.run(t, 0, "reset", "--confirm", "yes-delete-all-data")
+	require.NoError(t, os.RemoveAll(p.folder))
 }
 
 func (p *project) command(args ...string) *exec.Cmd {
