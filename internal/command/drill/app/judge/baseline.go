@@ -116,14 +116,28 @@ func (b *Baseline) placeOf(w Write) (marks.Place, bool) {
 	return marks.Place{}, false
 }
 
-// AttachWorkers lets all chains drive an app that writes only under load, unless it is known which one does.
+// AttachWorkers finds the chains of each app that writes under load, unless they are known. It works for those that
+// write to a place that it polls. Without such a chain, all drive an app that writes only under load.
 func (b *Baseline) AttachWorkers() {
-	for _, u := range b.Users() {
-		known := slices.ContainsFunc(b.Chains, func(c Chain) bool { return slices.Contains(c.Drives, u.App) })
-		if b.Habits[u].Driven && !known {
-			for i := range b.Chains {
-				b.Chains[i].Drives = append(b.Chains[i].Drives, u.App)
+	driven := func(u User, _ Chain) bool { return b.Habits[u].Driven }
+	for _, attaches := range []func(User, Chain) bool{b.pollsFor, driven} {
+		for _, u := range b.Users() {
+			known := slices.ContainsFunc(b.Chains, func(c Chain) bool { return slices.Contains(c.Drives, u.App) })
+			for i, chain := range b.Chains {
+				if !known && attaches(u, chain) {
+					b.Chains[i].Drives = append(b.Chains[i].Drives, u.App)
+				}
 			}
 		}
 	}
+}
+
+// pollsFor reports whether a user writes under load, and also without requests asks for a place that a chain writes.
+func (b *Baseline) pollsFor(u User, c Chain) bool {
+	h := b.Habits[u]
+	return h.Writing && slices.ContainsFunc(c.Caused, func(w Write) bool {
+		place, exists := b.placeOf(w)
+		return exists && place.Database == u.Database && slices.Contains(h.Spaces, place.Space) &&
+			slices.ContainsFunc(slices.Concat(h.Polls, h.Seldom), place.NamedIn)
+	})
 }

@@ -53,6 +53,15 @@ func (p Place) WrittenBy(database, write string) bool {
 	return database == p.Database && Place{Database: database, Name: target}.Base() == p.Base()
 }
 
+// NamedIn reports whether a statement has the name of the place as a word.
+func (p Place) NamedIn(statement string) bool {
+	words := strings.Fields(statement)
+	if p.Database == naming.Postgres {
+		words = strings.FieldsFunc(statement, func(r rune) bool { return strings.ContainsRune(" \t\n\"(),.;", r) })
+	}
+	return slices.Contains(words, p.Base())
+}
+
 var (
 	queueName = regexp.MustCompile(`(?i)job|queue|task|outbox|celery|kombu|unacked|sidekiq|pgboss|processing|pending|` +
 		`(^| )(bull|rq|arq|asynq|dramatiq|stat):|(^| )(retry|schedule|dead)$`)
