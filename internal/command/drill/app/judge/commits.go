@@ -76,6 +76,12 @@ func (b *Baseline) learnRequest(c *Chain, u User, sent []Alone, incidental []str
 			c.Drives = append(c.Drives, u.App)
 		}
 	}
+	for name, transaction := range h.Transactions { // under load, a slow round can reach it too late
+		if _, known := h.Regular[name]; !known &&
+			always(func(a Alone) bool { return Sum(a.Samples, u).Transactions[name].Count > 0 }) {
+			h.Regular[name] = transaction
+		}
+	}
 	for _, name := range slices.Sorted(maps.Keys(h.Writes)) {
 		times := func(a Alone) int { return Sum(a.Samples, u).Writes[name].Count }
 		if slices.Contains(h.Unprompted, name) || !always(func(a Alone) bool { return times(a) > 0 }) {

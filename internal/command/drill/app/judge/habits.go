@@ -21,7 +21,7 @@ type Habits struct {
 	Duties           []string
 	// Polls are the statements that it repeats with and without requests. Seldom are others that it sends unprompted.
 	Polls, Seldom []string
-	// Regular are the transactions that it has committed more than once under load.
+	// Regular are the transactions that it has committed more than once under load, or at each sending of a request.
 	Regular map[string]tap.Transaction
 	// Unprompted are the writes that it also commits without requests.
 	Unprompted []string
@@ -73,7 +73,7 @@ func habitsOf(u User, c Calm, all []Sample) Habits {
 		Activity: Sum(all, u), Sessions: end.Sessions,
 		Queries: first.Answered > 0 && second.Answered > 0, Writing: len(first.Writes) > 0 && len(second.Writes) > 0,
 		Direct: inBoth(func(s Session) bool { return s.Direct }), Replicas: inBoth(func(s Session) bool { return s.Replica }),
-		Unprompted: slices.Sorted(maps.Keys(idle.Writes)),
+		Unprompted: slices.Sorted(maps.Keys(idle.Writes)), Regular: map[string]tap.Transaction{},
 	}
 	h.Driven = h.Writing && len(idle.Writes) == 0 && len(c.Idle) > 0
 	h.Duties = slices.DeleteFunc(end.Duties(), func(duty string) bool {
@@ -91,7 +91,7 @@ func habitsOf(u User, c Calm, all []Sample) Habits {
 			h.Seldom = append(h.Seldom, text)
 		}
 	}
-	h.Regular = Sum(slices.Concat(c.First, c.Second, c.Idle), u).Transactions
+	maps.Copy(h.Regular, Sum(slices.Concat(c.First, c.Second, c.Idle), u).Transactions)
 	maps.DeleteFunc(h.Regular, func(name string, t tap.Transaction) bool { // the latter belongs to its start
 		return t.Count < 2 || second.Transactions[name].Count+idle.Transactions[name].Count == 0
 	})

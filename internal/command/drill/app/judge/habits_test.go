@@ -1,10 +1,14 @@
 package judge
 
 import (
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/agent/faults/tap"
 
 	"github.com/paws360/pawskind/internal/naming"
 )
@@ -27,4 +31,20 @@ func TestWriters_AreTheRequestedAppsThatAlwaysWrite(t *testing.T) {
 		sent(0, uses{api: busy(), apiRedis: busy("SET cache")}), sent(1, uses{api: writes, worker: writes}),
 		sent(0, uses{api: busy(), apiRedis: busy()}), sent(1, uses{api: writes, worker: writes}),
 	}))
+}
+
+func TestLearnCommits_AimsAtAWriteThatTheLoadHasNotReached(t *testing.T) {
+	committing := func(names ...string) []Sample {
+		use := busy(names...)
+		use.Transactions = map[string]tap.Transaction{}
+		for _, name := range names {
+			use.Transactions[name] = tap.Transaction{Count: 1}
+		}
+		return samples(back, time.Second, uses{api: use})
+	}
+	orders, once := committing("INSERT orders"), committing("INSERT orders", "INSERT setup")
+	logins := committing("INSERT logins")
+	b := &Baseline{Habits: LearnHabits(Calm{Start: slices.Concat(once, orders), First: logins, Second: logins})}
+	b.LearnCommits(&Chain{Requests: []int{0}, Apps: []string{"api"}}, []Alone{{Samples: once}, {Samples: orders}})
+	require.Equal(t, []string{"INSERT logins", "INSERT orders"}, slices.Sorted(maps.Keys(b.Habits[api].Regular)))
 }
