@@ -309,6 +309,10 @@ func (r *Run) noteUnseen() {
 		}
 	}
 	for _, u := range r.targets() {
+		if r.File != nil && r.layout.app(u.App).Restarts && !slices.Contains(r.restarted, u.App) &&
+			len(r.baseline.Habits[u].Sessions) > 0 {
+			r.Result.Skip("%s: what it sets up only at its start; it had no connection, so it was not restarted", u.App)
+		}
 		if seldom := r.baseline.Habits[u].Seldom; len(seldom) > 0 {
 			r.Result.Skip("%s: whether it goes on with what it sends less than once a second, such as %s", u.App,
 				judge.Shorten(seldom[0]))

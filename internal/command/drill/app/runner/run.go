@@ -56,6 +56,8 @@ type Run struct {
 	command  *command
 	baseline judge.Baseline
 	groups   []judge.Group
+	// restarted are the apps whose start the taps have seen.
+	restarted []string
 	// intervals has the time between the rounds of each chain.
 	intervals []time.Duration
 
@@ -145,7 +147,7 @@ func (r *Run) disturb(app string) {
 	}
 }
 
-// intercept opens the taps. Apps that have connections are restarted, so that the taps see all that they set up.
+// intercept opens the taps. The apps are restarted, so that the taps see all that they set up.
 func (r *Run) intercept(ctx context.Context) error {
 	if _, err := r.observer.sample(ctx); err != nil {
 		return err
@@ -165,7 +167,8 @@ func (r *Run) intercept(ctx context.Context) error {
 		}
 	}
 	r.progress.Show(5, "Restarting the apps")
-	if err := r.stage.Restart(ctx, r.Disturbed()); err != nil {
+	r.restarted = r.toRestart()
+	if err := r.stage.Restart(ctx, r.restarted); err != nil {
 		return err
 	}
 	for _, app := range r.Disturbed() {
@@ -180,6 +183,18 @@ func (r *Run) intercept(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// toRestart returns the apps with connections, and those that get the requests of a file. One of the latter can have
+// lost its connection and its settings before the drill, which would then be taken for its normal state.
+func (r *Run) toRestart() []string {
+	apps := r.Disturbed()
+	for request := range r.sender.File.Requests {
+		if app := r.sender.App(request); r.layout.app(app).Restarts && !slices.Contains(apps, app) {
+			apps = append(apps, app)
+		}
+	}
+	return apps
 }
 
 // findConnected asks the servers of both databases which apps have connections.

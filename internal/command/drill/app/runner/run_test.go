@@ -1,7 +1,9 @@
 package runner
 
 import (
+	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
@@ -108,4 +110,33 @@ func TestTasks_SayWhatAServerWithoutAReplicaLeavesOut(t *testing.T) {
 	require.Len(t, r.Result.NotTested, 2)
 	require.Contains(t, r.Result.NotTested[1], "--kind or --write leave out")
 	require.Contains(t, r.Result.NotTested[0], "real failovers of Redis, which has no replica here (--profile fast)")
+}
+
+// byHost knows each app by its host name.
+type byHost struct{ requests.Apps }
+
+func (byHost) At(address string) string { return strings.TrimSuffix(address, ":80") }
+
+func TestToRestart_IncludesARequestedAppWithoutAConnection(t *testing.T) {
+	file, err := requests.Parse("a.http", []byte("GET http://api/\n\n###\nGET http://dev/\n"), fstest.MapFS{})
+	require.NoError(t, err)
+	r := &Run{
+		Options: Options{Plan: plan.Plan{Databases: []string{"postgres"}}, File: file}, Result: &result.Result{},
+		sender: &requests.Sender{File: file, Apps: byHost{}}, disturbed: []string{"worker"}, unfit: map[string]string{},
+		layout: Layout{Apps: []App{
+			{Name: "api", Restarts: true}, {Name: "worker", Restarts: true}, {Name: "behind", Restarts: true}, {Name: "dev"},
+		}},
+	}
+	r.restarted = r.toRestart()
+	require.Equal(t, []string{"worker", "api"}, r.restarted)
+
+	connected := judge.Habits{Sessions: []judge.Session{{}}}
+	r.baseline.Habits = map[judge.User]judge.Habits{
+		{App: "api", Database: "postgres"}: connected, {App: "behind", Database: "postgres"}: connected,
+	}
+	r.noteUnseen()
+	require.Equal(t, []string{
+		"Redis: --like or --database leaves it out",
+		"behind: what it sets up only at its start; it had no connection, so it was not restarted",
+	}, r.Result.NotTested)
 }
