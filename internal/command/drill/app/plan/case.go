@@ -3,6 +3,8 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
@@ -48,6 +50,13 @@ type Case struct {
 	// Write and Moment are set if the fault is aimed at a write.
 	Write  string     `json:"write,omitempty"`
 	Moment tap.Moment `json:"moment,omitempty"`
+}
+
+// Extends reports whether a case is the same fault as another one, at a write that has all statements of the other's.
+func (c Case) Extends(other Case) bool {
+	statements := strings.Split(c.Write, ", ")
+	return c.Write != "" && c.Kind == other.Kind && c.Database == other.Database && c.Moment == other.Moment &&
+		!slices.ContainsFunc(strings.Split(other.Write, ", "), func(s string) bool { return !slices.Contains(statements, s) })
 }
 
 // Product returns the name of a database for users.

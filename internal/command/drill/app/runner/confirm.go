@@ -211,6 +211,7 @@ func (r *Run) tasksFor(again *Run, attempts []*attempt) []task {
 			at := slices.IndexFunc(before, func(known result.Trial) bool { return sameFault(known.Case, t.Case) })
 			switch {
 			case !slices.Contains(t.apps, a.app), t.Kind == plan.Stall && t.Database == database:
+			case at < 0 && a.extendsFailed(t.Case, before):
 			case a.isAbout(t.Case), at < 0: // the latter is a write that the change has brought
 				add(&own, t.Case, a.app)
 			case before[at].Verdict == result.Passed:
@@ -233,6 +234,14 @@ func (r *Run) tasksFor(again *Run, attempts []*attempt) []task {
 func sameFault(a, b plan.Case) bool {
 	a.Outage = b.Outage
 	return a == b
+}
+
+// extendsFailed reports whether a change of code has only added statements to a write at which the app has failed the
+// same fault before, by a defect that the change is not meant to cure.
+func (a *attempt) extendsFailed(c plan.Case, before []result.Trial) bool {
+	return a.Code != "" && slices.ContainsFunc(before, func(t result.Trial) bool {
+		return t.Verdict == result.Failed && c.Extends(t.Case) && !a.isAbout(t.Case)
+	})
 }
 
 func (a *attempt) isAbout(c plan.Case) bool {

@@ -2,9 +2,11 @@ package runner
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
@@ -40,5 +42,42 @@ func TestExplain_ExcusesOnlyAnotherDefectThatAnAimedFaultHasShown(t *testing.T) 
 		"with the other database":       under(plan.Case{Kind: plan.Reset, Database: "postgres"}, stuck),
 	} {
 		require.False(t, explains(found), name)
+	}
+}
+
+func TestTasksFor_LeavesOutAnExtendedWriteOnlyWhereAnotherDefectHasFailedIt(t *testing.T) {
+	at := func(kind plan.Kind, moment tap.Moment, write string) plan.Case {
+		return plan.Case{Kind: kind, Database: "postgres", Write: write, Moment: moment}
+	}
+	reset := at(plan.Reset, tap.BeforeCommit, "INSERT orders")
+	silence := plan.Case{Kind: plan.Silence, Database: "redis"}
+	for name, c := range map[string]struct {
+		cures plan.Case
+		write string
+		want  []plan.Kind
+	}{
+		"another defect":     {silence, "INSERT done, INSERT orders", []plan.Kind{plan.LostReply}},
+		"the defect to cure": {reset, "INSERT done, INSERT orders", []plan.Kind{plan.Reset, plan.LostReply}},
+		"another write":      {silence, "INSERT done, INSERT orders_log", []plan.Kind{plan.Reset, plan.LostReply}},
+	} {
+		r, again := &Run{Result: &result.Result{}}, &Run{}
+		r.Result.App("worker").Trials = []result.Trial{
+			{Case: reset, Verdict: result.Failed},
+			{Case: at(plan.LostReply, tap.AfterCommit, "INSERT orders"), Verdict: result.Passed},
+		}
+		again.Plan.Databases = []string{"postgres"}
+		again.Plan.Outages = map[plan.Kind]time.Duration{plan.Reset: 0, plan.LostReply: 0}
+		again.baseline.Habits = map[judge.User]judge.Habits{
+			{App: "worker", Database: "postgres"}: {Regular: map[string]tap.Transaction{c.write: {}}},
+		}
+		a := &attempt{app: "worker", questions: []*question{{finding: &result.Finding{Cases: []plan.Case{c.cures}}}}}
+		a.Code = "+ a line"
+		var aimed []plan.Kind
+		for _, job := range r.tasksFor(again, []*attempt{a}) {
+			if job.Write != "" {
+				aimed = append(aimed, job.Kind)
+			}
+		}
+		require.Equal(t, c.want, aimed, name)
 	}
 }
