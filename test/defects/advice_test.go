@@ -78,8 +78,8 @@ func (c cure) needsCluster() bool {
 	}, c.Cause)
 }
 
-// finding returns the one with the cause of the entry.
-func (c cure) finding(t *testing.T, apps ...*result.App) result.Finding {
+// findings returns those with the cause of the entry. An app and its worker can each have one.
+func (c cure) findings(t *testing.T, apps ...*result.App) (list []result.Finding) {
 	t.Helper()
 	for _, app := range apps {
 		for _, f := range slices.Concat(app.Findings, app.Notes) {
@@ -88,12 +88,12 @@ func (c cure) finding(t *testing.T, apps ...*result.App) result.Finding {
 				if len(c.library.Packages) > 0 {
 					require.Equal(t, c.library.Name+" "+c.Tested, f.Driver+" "+f.DriverVersion)
 				}
-				return f
+				list = append(list, f)
 			}
 		}
 	}
-	require.FailNow(t, "the app has no finding with the cause "+string(c.Cause))
-	return result.Finding{}
+	require.NotEmpty(t, list, "the app has no finding with the cause %s", c.Cause)
+	return list
 }
 
 // quickCures are those of make test, each with the kind that shows its cause.
@@ -114,8 +114,9 @@ func TestAdvice_CuresAndDoesNoHarm(t *testing.T) {
 			t.Parallel()
 			r := rig.Start(t, c.app(t))
 			r.ChangesCode = true
-			f := c.finding(t, r.Drill(t, options).Apps...)
-			require.Equal(t, result.Confirmed, f.Confidence, f.Refused)
+			for _, f := range c.findings(t, r.Drill(t, options).Apps...) {
+				require.Equal(t, result.Confirmed, f.Confidence, "%s: %s", f.Summary, f.Refused)
+			}
 		})
 	}
 }
@@ -127,7 +128,7 @@ func TestAdvice_IsRefusedIfItLosesWrites(t *testing.T) {
 	c.Entry = advice.Entry{Cause: c.Cause, Tested: c.Tested, Parameters: "query_timeout=5000"}
 	c.Timeout.Duration = 5 * time.Second
 	options := rig.Options{Kinds: []string{"silence"}, Libraries: c.alone(), Limit: 10 * time.Second}
-	f := c.finding(t, rig.Start(t, c.app(t)).Drill(t, options).Apps...)
+	f := c.findings(t, rig.Start(t, c.app(t)).Drill(t, options).Apps...)[0]
 	require.Empty(t, f.Fix)
 	require.Len(t, f.Refused, 1)
 	require.Contains(t, f.Refused[0], "add ?query_timeout=5000 to DATABASE_URL: with it, app ")

@@ -82,7 +82,7 @@ func TestDrillApp_AdviceCuresWhatARealFailoverShows(t *testing.T) {
 		t.Run(c.name(), func(t *testing.T) {
 			require.LessOrEqual(t, c.Timeout.Seconds(), 10.0, "the stall has to be twice as long")
 			before, after := found.App(apps[2*i].Name), found.App(apps[2*i+1].Name)
-			f := c.finding(t, before)
+			f := c.findings(t, before)[0]
 			require.NotEmpty(t, f.Fix)
 			require.Equal(t, result.Passed, calm.App(after.Name).Verdict)
 			for _, other := range slices.Concat(after.Findings, after.Notes) {
