@@ -29,8 +29,8 @@ advice:
       +         return
     timeout: 10s
     price: &price >-
-      a network outage of 10 s now ends the connections to the broker. A row for each task, so delete old ones; effects
-      outside of the database, such as mail, can repeat. Needs Linux
+      a network outage of 10 s now ends the connections to the broker. Each task adds a row to the table done, so delete
+      old ones. Effects outside of the database, such as mail, can repeat. Needs Linux
   - cause: no-keepalive
     versions: ">=5"
     tested: 5.7.0
