@@ -187,3 +187,18 @@ func TestDrill_TestsAnAppThatPausesInTheRunWithoutAFault(t *testing.T) {
 	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"reset", "read-only"}, Libraries: withoutAdvice()})
 	require.Equal(t, []string{"not-recovered stays-read-only"}, findingsOf(found.Apps...))
 }
+
+// Under the lock, no request can give this worker a job.
+func TestDrill_StallsTheWritesOfAWorker(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app, err := rig.ReadApp("stalled", "testdata/libraries/node-postgres", "testdata/libraries/node-postgres/worker")
+	require.NoError(t, err)
+	options := rig.Options{Kinds: []string{"stall"}, Libraries: withoutAdvice()}
+	require.Equal(t, result.Passed, rig.Start(t, app).Drill(t, options).Verdict)
+
+	app.Environment = map[string]string{"DATABASE_URL": "postgresql://shop:shop-secret@db/SPACE?query_timeout=5000"}
+	found := rig.Start(t, app).Drill(t, options)
+	require.Contains(t, findingsOf(found.App("worker")), "half-done open-transaction")
+	require.Equal(t, result.Passed, found.App("app").Verdict)
+}

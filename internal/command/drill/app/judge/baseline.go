@@ -106,6 +106,35 @@ func (b *Baseline) works(app string) bool {
 	return false
 }
 
+// Workers returns those of some apps that do jobs for requests, and get no requests themselves.
+func (b *Baseline) Workers(apps []string) []string {
+	return slices.DeleteFunc(slices.Clone(apps), func(app string) bool {
+		requested, doesJobs := false, false
+		for _, c := range b.Chains {
+			requested = requested || slices.Contains(c.Apps, app)
+			doesJobs = doesJobs || slices.Contains(c.Drives, app) && b.works(app)
+			for _, path := range c.Paths {
+				requested = requested || len(path) > 0 && path[0].App == app && !path[0].Job // behind a frontend
+				doesJobs = doesJobs || slices.ContainsFunc(path, func(s Stop) bool { return s.App == app && s.Job })
+			}
+		}
+		return requested || !doesJobs
+	})
+}
+
+// DoesOwnJobs reports whether a user writes for a request, and then for the job of that request.
+func (b *Baseline) DoesOwnJobs(u User) bool {
+	for _, c := range b.Chains {
+		for _, path := range c.Paths {
+			own := slices.DeleteFunc(slices.Clone(path), func(s Stop) bool { return s.User != u })
+			if slices.IndexFunc(own, func(s Stop) bool { return s.Job }) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // placeOf returns the table or the keys that a write names.
 func (b *Baseline) placeOf(w Write) (marks.Place, bool) {
 	for _, p := range b.Places {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/command/drill/app/marks"
 	"github.com/paws360/pawskind/internal/naming"
 )
@@ -48,5 +49,49 @@ func TestAttachWorkers_JoinsAWorkerToTheChainWhoseTableItPolls(t *testing.T) {
 			groups = append(groups, group.Apps)
 		}
 		require.Equal(t, c.want, groups, name)
+	}
+}
+
+func TestAttachWorkers_JoinsAWorkerToTheChainWhoseKeyItPolls(t *testing.T) {
+	first := tap.Activity{Spaces: []string{"0"}}
+	b := &Baseline{
+		Habits: map[User]Habits{
+			apiRedis:    {Activity: first},
+			workerRedis: {Activity: first, Writing: true, Driven: true, Polls: []string{"LPOP mail.out"}},
+		},
+		Places: []marks.Place{
+			{Database: naming.Redis, Space: "0", Name: "mail"}, {Database: naming.Redis, Space: "0", Name: "mail.out"},
+		},
+		Chains: []Chain{{Caused: []Write{{apiRedis, "RPUSH mail"}}}, {Caused: []Write{{apiRedis, "RPUSH mail.out"}}}},
+	}
+	b.AttachWorkers()
+	require.Empty(t, b.Chains[0].Drives)
+	require.Equal(t, []string{"worker"}, b.Chains[1].Drives)
+}
+
+func TestWorkers_LeavesOutTheAppsThatEnqueue(t *testing.T) {
+	polls, both := Habits{Polls: []string{"SELECT * FROM jobs"}}, []string{"api", "worker"}
+	paths := map[marks.Slot]Path{{}: {{Write: Write{api, "INSERT jobs"}}, {Write: Write{worker, "INSERT a"}, Job: true}}}
+	for name, c := range map[string]struct {
+		chain  Chain
+		worker Habits
+		want   []string
+	}{
+		"no marks":          {Chain{Apps: []string{"api"}, Drives: both}, polls, []string{"worker"}},
+		"behind a frontend": {Chain{Apps: []string{"web"}, Drives: both, Paths: paths}, polls, []string{"worker"}},
+		"a seldom poll":     {Chain{Apps: []string{"api"}, Drives: both, Paths: paths}, Habits{}, []string{"worker"}},
+		"a called service":  {Chain{Apps: []string{"api"}, Drives: both}, Habits{}, []string{}},
+		"other work":        {Chain{Apps: []string{"api"}}, polls, []string{}},
+	} {
+		b := &Baseline{Habits: map[User]Habits{api: polls, worker: c.worker}, Chains: []Chain{c.chain}}
+		require.Equal(t, c.want, b.Workers(both), name)
+	}
+}
+
+func TestDoesOwnJobs_NeedsBothWritesInOneDatabase(t *testing.T) {
+	for enqueuer, want := range map[User]bool{api: true, apiRedis: false, worker: false} {
+		path := Path{{Write: Write{User: enqueuer}}, {Write: Write{User: api}, Job: true}}
+		b := &Baseline{Chains: []Chain{{Paths: map[marks.Slot]Path{{}: path}}}}
+		require.Equal(t, want, b.DoesOwnJobs(api), enqueuer)
 	}
 }

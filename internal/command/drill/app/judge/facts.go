@@ -29,6 +29,8 @@ type Session struct {
 	Direct bool
 	// Replica is set if its server does not lead.
 	Replica bool
+	// Blocked is set if PostgreSQL lets it wait for a lock on a table.
+	Blocked bool
 }
 
 // Use is what a user has done since the sample before, and its open connections.

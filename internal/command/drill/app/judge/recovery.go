@@ -11,6 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
+	"github.com/paws360/pawskind/internal/naming"
 )
 
 const (
@@ -305,10 +306,12 @@ func (t *trial) resumed(u User) int {
 	return len(slices.DeleteFunc(last(t.During).Uses[u].Working(), func(s Session) bool { return len(s.Duties) == 0 }))
 }
 
-// waited reports whether a statement of a user had no answer at some time during the fault.
+// waited reports whether a statement of a user had no answer at some time during the fault. Reads pass a stall of
+// PostgreSQL, so there it must have waited for the lock.
 func (t *trial) waited(u User) bool {
+	locks := t.Case.Kind == plan.Stall && t.Case.Database == naming.Postgres
 	return slices.ContainsFunc(t.During, func(s Sample) bool {
-		return slices.ContainsFunc(s.Uses[u].Sessions, func(s Session) bool { return s.Waiting })
+		return slices.ContainsFunc(s.Uses[u].Sessions, func(s Session) bool { return choose(locks, s.Blocked, s.Waiting) })
 	})
 }
 

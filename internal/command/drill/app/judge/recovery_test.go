@@ -120,6 +120,16 @@ func TestJudge_BlamesOnlyTheAppThatHasNotRecovered(t *testing.T) {
 	}
 }
 
+func TestJudge_PassesAStallOnlyAfterAWaitForTheLock(t *testing.T) {
+	b := apiWithWorker()
+	r := recordOf(b, plan.Case{Kind: plan.Stall, Database: "postgres"}, normal, normal, times(60, 201))
+	r.During = samples(back.Add(-time.Second), time.Second, uses{
+		api:    busy().with(func(u *Use) { u.Sessions[0].Waiting, u.Sessions[0].Blocked = true, true }),
+		worker: waitingForJobs.with(func(u *Use) { u.Sessions[0].Waiting = true }), // a poll on its way
+	})
+	require.Equal(t, "api passed; worker void", verdicts(Judge(b, r)))
+}
+
 func TestJudge_TellsAMissingTimeoutFromAPoolOfDeadConnections(t *testing.T) {
 	b, waiting := apiWithWorker(), enqueuing.silent(true)
 	silence := plan.Case{Kind: plan.Silence, Database: "postgres"}

@@ -93,7 +93,7 @@ func (r *Run) sendAtOnce(ctx context.Context, t *trial) error {
 	t.load.paused.Store(true)
 	defer t.load.paused.Store(false)
 	t.load.burst(maxRounds)
-	return r.awaitBurst(ctx, []*trial{t})
+	return r.awaitBurst(ctx, []*trial{t}, growTime)
 }
 
 // sendUntilCut sends one round at a time until the fault has met its write. If one chain leads to that write, the

@@ -81,6 +81,9 @@ func (r *Run) noteGaps(tasks []task) {
 			r.Result.Skip("%s: %d of its %d distinct writes to %s; --write aims at one", u.App, count-plan.MaxAimed, count,
 				plan.Product(u.Database))
 		}
+		if u.Database == naming.Postgres && len(r.Plan.Broad(plan.Stall, u.Database)) > 0 && r.baseline.DoesOwnJobs(u) {
+			r.Result.Skip("%s: its jobs under a stall of PostgreSQL; run its worker as a separate service", u.App)
+		}
 		failovers := slices.Concat(r.Plan.Broad(plan.Kill, u.Database), r.Plan.Broad(plan.Switchover, u.Database))
 		if r.alone(u.Database) && len(failovers) > 0 {
 			r.Result.Skip("real failovers of %s, which has no replica here (--profile fast). A new server would lack %s",

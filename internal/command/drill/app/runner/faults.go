@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
-	"github.com/paws360/pawskind/internal/command/drill/app/judge"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/naming"
 )
@@ -30,7 +29,6 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 			r.startLoad(ctx, &t.load, t.Group.Chains, t.series, map[plan.Kind]time.Duration{plan.Stall: job.Outage}[job.Kind])
 		}
 	}
-	// A lock is taken first, because it would have to wait for the transactions of the load.
 	locks := job.Kind == plan.Stall && job.Database == naming.Postgres
 	lead, outage := 4*pace, job.Outage
 	switch {
@@ -39,7 +37,10 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 	case job.Kind == plan.Lag:
 		outage = 0
 		start()
-	case !job.Idle && !locks:
+	case locks: // they would have to wait for the transactions of the load
+		pause(trials, true)
+		start()
+	case !job.Idle:
 		start()
 	}
 	before, err := r.observer.watch(ctx, lead)
@@ -49,8 +50,8 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 	release := func() {}
 	switch {
 	case locks:
-		release, err = r.lockTables(ctx, job.apps)
-		start()
+		release, err = r.lockTables(ctx, job, trials)
+		pause(trials, false)
 	case job.Kind.Real():
 		err = r.failOver(ctx, job.Case, pace)
 	case job.Kind == plan.Reset && !job.Idle:
@@ -90,14 +91,12 @@ func (r *Run) fillPools(ctx context.Context, job task, trials []*trial) error {
 		}
 		return err
 	}
-	for _, t := range trials {
-		t.load.paused.Store(true)
-		defer t.load.paused.Store(false)
-	}
+	pause(trials, true)
+	defer pause(trials, false)
 	// This stall only makes the pools grow.
 	err := burst(fillTime / 2)
 	if err == nil {
-		err = r.awaitBurst(ctx, trials)
+		err = r.awaitBurst(ctx, trials, growTime)
 	}
 	if err == nil {
 		err = burst(requestTimeout) // the reset ends it
@@ -108,17 +107,15 @@ func (r *Run) fillPools(ctx context.Context, job task, trials []*trial) error {
 	return err
 }
 
-// holdTime is the longest that the statements of a round get to reach the server before it goes silent.
+// holdTime is the longest that the statements of a round get to reach the server before a fault.
 const holdTime = 1500 * time.Millisecond
 
 // silence lets the server go silent while it has a statement of each group. Otherwise chance would decide whether the
 // fault meets a login, a statement or, in an app that connects for each request, nothing.
 func (r *Run) silence(ctx context.Context, job task, trials []*trial) error {
-	for _, t := range trials {
-		t.load.paused.Store(true)
-		defer t.load.paused.Store(false)
-	}
-	if err := r.awaitBurst(ctx, trials); err != nil {
+	pause(trials, true)
+	defer pause(trials, false)
+	if err := r.awaitBurst(ctx, trials, growTime); err != nil {
 		return err
 	}
 	hold := job
@@ -143,9 +140,16 @@ func (r *Run) silence(ctx context.Context, job task, trials []*trial) error {
 	return r.inject(job)
 }
 
-// awaitBurst waits until the rounds of some paused loads have ended, at most for growTime.
-func (r *Run) awaitBurst(ctx context.Context, trials []*trial) (err error) {
-	for end := time.Now().Add(growTime); err == nil && time.Now().Before(end) &&
+// pause pauses or resumes the loads of some trials.
+func pause(trials []*trial, paused bool) {
+	for _, t := range trials {
+		t.load.paused.Store(paused)
+	}
+}
+
+// awaitBurst waits until the rounds of some paused loads have ended.
+func (r *Run) awaitBurst(ctx context.Context, trials []*trial, timeout time.Duration) (err error) {
+	for end := time.Now().Add(timeout); err == nil && time.Now().Before(end) &&
 		slices.ContainsFunc(trials, func(t *trial) bool { return t.load.busy() }); {
 		_, err = r.observer.watch(ctx, pollInterval)
 	}
@@ -221,34 +225,4 @@ func (r *Run) failOver(ctx context.Context, c plan.Case, pace time.Duration) (er
 		}
 	}
 	return err
-}
-
-// lockAll takes a lock on each table that lets reads pass, and writes wait. It leaves out a table that a transaction
-// keeps for itself. Its timeout is below deadlock_timeout, so that no statement of an app fails for it.
-const lockAll = `BEGIN; SET LOCAL lock_timeout = '100ms'; SET LOCAL idle_in_transaction_session_timeout = '11min';
-	DO $$ DECLARE name regclass; BEGIN
-		FOR name IN SELECT relid FROM pg_stat_user_tables WHERE schemaname NOT LIKE 'pg\_temp%'
-			ORDER BY n_tup_ins + n_tup_upd + n_tup_del DESC LIMIT 1000 LOOP
-			FOR attempt IN 1..3 LOOP BEGIN
-				EXECUTE format('LOCK TABLE ONLY %s IN SHARE MODE', name); EXIT;
-			EXCEPTION WHEN lock_not_available OR undefined_table THEN END; END LOOP;
-		END LOOP;
-	END $$`
-
-// lockTables lets all writes to the databases of some apps wait for a real lock, which their timeouts and cancel
-// requests meet as in production. The lock also ends with this process.
-func (r *Run) lockTables(ctx context.Context, apps []string) (release func(), err error) {
-	holders := newServers(r.stage)
-	for _, app := range apps {
-		for _, database := range r.baseline.Habits[judge.User{App: app, Database: naming.Postgres}].Spaces {
-			c, err := holders.Postgres(ctx, database)
-			if err == nil && c.PgConn().TxStatus() == 'I' {
-				_, err = c.Exec(ctx, lockAll)
-			}
-			if err != nil {
-				return holders.disconnect, fmt.Errorf("lock the tables of %s: %w", database, err)
-			}
-		}
-	}
-	return holders.disconnect, nil
 }

@@ -56,8 +56,11 @@ const hangTime = 2 * time.Second
 func (l *load) due(chain int, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	if paused := l.paused.Load(); paused || !l.serial {
+		return !paused
+	}
 	latest := l.rounds[chain][len(l.rounds[chain])-1]
-	return !l.paused.Load() && (!l.serial || !latest.End.IsZero() || now.Sub(latest.Start) > hangTime)
+	return !latest.End.IsZero() || now.Sub(latest.Start) > hangTime
 }
 
 // busy reports whether a round is running.
@@ -113,7 +116,9 @@ func (r *Run) startLoad(ctx context.Context, l *load, chains []int, series int, 
 			})
 		}
 		l.begins = append(l.begins, begin)
-		begin()
+		if !l.paused.Load() {
+			begin()
+		}
 		l.running.Go(func() {
 			for sleep.For(starting, r.intervals[chain]) == nil {
 				if l.due(chain, time.Now()) {

@@ -6,13 +6,11 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
-	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/sleep"
 )
 
@@ -27,8 +25,10 @@ type observer struct {
 	prefix string
 	// services is set if the databases have addresses that follow their leaders.
 	services bool
-	// locks is the connection that asks for advisory locks.
+	// locks is the connection that asks for locks.
 	locks *servers
+	// tablesLocked is set during a stall of PostgreSQL.
+	tablesLocked atomic.Bool
 
 	mu      sync.Mutex
 	scene   Scene
@@ -84,10 +84,10 @@ func (o *observer) sample(ctx context.Context) (int, error) {
 		return 0, err
 	}
 	s.NodeTime = answer.Now
-	holders := o.lockHolders(ctx)
+	locks := o.fetchLocks(ctx)
 	for uid, facts := range answer.Facts {
 		o.addActivity(s, facts)
-		o.addSessions(s, uid, facts, holders)
+		o.addSessions(s, uid, facts, locks)
 	}
 	o.samples = append(o.samples, s)
 	return len(o.samples) - 1, nil
@@ -152,7 +152,7 @@ func (o *observer) addActivity(s judge.Sample, facts tap.Facts) {
 	}
 }
 
-func (o *observer) addSessions(s judge.Sample, uid string, facts tap.Facts, holders []uint32) {
+func (o *observer) addSessions(s judge.Sample, uid string, facts tap.Facts, locks []backendLock) {
 	database := facts.Database
 	for _, c := range facts.Connections {
 		own := o.sockets[end{c.Client, c.Port}]
@@ -163,32 +163,11 @@ func (o *observer) addSessions(s judge.Sample, uid string, facts tap.Facts, hold
 			Connection: c, Process: own.Process, Replica: o.scene.leader(database).UID != uid,
 			Direct: o.services && slices.ContainsFunc(o.members(), func(p Pod) bool { return p.IP == own.Remote }),
 		}
-		if slices.Contains(holders, c.Backend) && c.State == tap.Live && !session.Replica {
-			session.Duties = append(session.Duties, judge.AdvisoryLock)
+		if c.State == tap.Live && !session.Replica {
+			addLocks(&session, locks)
 		}
 		o.edit(s, c.Client, database, func(u *judge.Use) { u.Sessions = append(u.Sessions, session) })
 	}
-}
-
-// lockHolders returns the processes of PostgreSQL that hold an advisory lock between their transactions. During a
-// failover there are none.
-func (o *observer) lockHolders(ctx context.Context) []uint32 {
-	if o.noLocks || !slices.ContainsFunc(o.members(), func(p Pod) bool { return p.Database == naming.Postgres }) {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-	defer cancel()
-	o.locks.Lock()
-	defer o.locks.Unlock()
-	c, err := o.locks.Postgres(ctx, "postgres")
-	if err != nil {
-		return nil
-	}
-	// A session that has ended without a word keeps no lock here, because the tap closes its connection to the server.
-	rows, _ := c.Query(ctx, `SELECT pid FROM pg_locks JOIN pg_stat_activity USING (pid)
-		WHERE locktype = 'advisory' AND granted AND (xact_start IS NULL OR xact_start = query_start)`)
-	holders, _ := pgx.CollectRows(rows, pgx.RowTo[uint32])
-	return holders
 }
 
 // between returns the samples after one index, up to and including another.

@@ -1,0 +1,1 @@
+worker: [node, app.js, worker]
