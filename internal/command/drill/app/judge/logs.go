@@ -12,7 +12,12 @@ var (
 	// frame matches the lines of a stack trace, and the source code that some runtimes print with one.
 	frame = regexp.MustCompile(`^(\s+\S|node:\S*:\d+$|(file:/)?/\S*:\d+$|Traceback \(|During handling of|` +
 		`The above exception|\(Background on this error|Emitted 'error' event)`)
-	variable = regexp.MustCompile(`(?i)[0-9a-f]*[0-9][0-9a-f]*`)
+	// emptyField matches a field such as "error":null or failed=0, which reports no error.
+	emptyField = regexp.MustCompile(`(?i)\w+"?[:=] ?(0|false|null|<?nil>?|none|"")([,>})]|$| \S+=)`)
+	// errorField matches the error of a line in logfmt or JSON.
+	errorField = regexp.MustCompile(`(?i)(\berr(or)?=|"err(or)?": ?)"([^"\\]|\\.)+"`)
+	// variable matches UUIDs, numbers and hashes.
+	variable = regexp.MustCompile(`(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]*[0-9][0-9a-f]*`)
 	colour   = regexp.MustCompile("\x1b\\[[0-9;]*m")
 )
 
@@ -26,15 +31,27 @@ func complaints(log, usual []string) []string {
 		seen[shape(line)] = true
 	}
 	for _, line := range log {
-		if plain := colour.ReplaceAllString(line, ""); !seen[shape(line)] && complaint.MatchString(plain) &&
-			!frame.MatchString(plain) {
-			seen[shape(line)], distinct = true, append(distinct, Shorten(plain))
+		plain := colour.ReplaceAllString(line, "")
+		if seen[shape(line)] || frame.MatchString(plain) || !complaint.MatchString(emptyField.ReplaceAllString(plain, "$2")) {
+			continue
+		}
+		seen[shape(line)] = true
+		if text := excerpt(plain); !slices.Contains(distinct, text) {
+			distinct = append(distinct, text)
 		}
 	}
 	if len(distinct) > 3 {
 		return slices.Delete(distinct, 2, len(distinct)-1)
 	}
 	return distinct
+}
+
+// excerpt shortens a line of a log. A long structured line has its cause in a field, not at its end.
+func excerpt(line string) string {
+	if field := errorField.FindString(line); field != "" && !strings.Contains(Shorten(line), field) {
+		return "… " + Shorten(field)
+	}
+	return Shorten(line)
 }
 
 // Complaint returns the first error in a log, or nothing.
