@@ -147,3 +147,10 @@ func TestApplied_ChangesAllURLsThatNothingTellsApart(t *testing.T) {
 	require.Equal(t, "add ?a=1&b=2 to PERMISSION_URL (.env:1), STORAGE_URL and &b=2 to CACHE_URL", text)
 	require.Equal(t, ".env:3", where)
 }
+
+func TestTestedOn_NamesTheAppBeforeItsFix(t *testing.T) {
+	upgrade := Offer{Library: "postgres.js", Entry: Entry{Versions: "<4", Tested: "3.4.11"}}
+	require.Equal(t, "tested on another app that had postgres.js 3.4.11", upgrade.TestedOn())
+	wait := Offers(Libraries(), "redis", Client{}, result.AsyncReplication)[0]
+	require.Equal(t, "tested on another app that had Python and Redis 8", wait.TestedOn())
+}

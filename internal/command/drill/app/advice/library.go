@@ -55,6 +55,9 @@ type Entry struct {
 	Price   string          `json:"price"`
 }
 
+// allVersions is Entry.Versions of an entry for the database itself. Its Code is in Python, whatever an app uses.
+const allVersions = "all"
+
 //go:embed libraries/*.yaml
 var files embed.FS
 

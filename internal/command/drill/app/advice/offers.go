@@ -57,11 +57,20 @@ func (e Entry) holdsFor(version string) bool {
 	return constraint.Check(used)
 }
 
+// TestedOn names the app that the entry's test cures. Its version is the one from before the fix, which can upgrade it.
+func (o Offer) TestedOn() string {
+	uses := o.Library + " " + o.Tested
+	if o.Versions == allVersions {
+		uses = "Python and " + uses
+	}
+	return "tested on another app that had " + uses
+}
+
 // Likely returns the advice for an app on which the offer was not tried.
 func (o Offer) Likely() result.Advice {
 	a := result.Advice{
 		Fix: o.Fix, Code: strings.TrimRight(o.Code, "\n"), Price: o.Price, Source: o.Source, Confidence: result.Likely,
-		Proof: "tested with " + o.Library + " " + o.Tested + ", but not with this app",
+		Proof: o.TestedOn(),
 	}
 	if o.Parameters != "" {
 		a.Fix = "add " + o.Parameters + " to the URL of its connection, or set these as its options"

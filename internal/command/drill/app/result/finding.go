@@ -114,6 +114,10 @@ type Advice struct {
 	DriverVersion string `json:"driverVersion,omitempty"`
 	// Fix is empty if none is known.
 	Fix string `json:"fix"`
+	// Suffixes are what the fix appends to variables, by their names.
+	Suffixes map[string]string `json:"-"`
+	// Join says how to apply the fix beside an earlier one that changes the same URL.
+	Join string `json:"join,omitempty"`
 	// Code is the pattern of the fix, as the lines of a diff.
 	Code string `json:"code,omitempty"`
 	// Price is what the fix costs.
@@ -175,7 +179,7 @@ func (f Finding) Details() (lines [][2]string) {
 		{"when", f.When}, {"also", strings.Join(f.Also, "; ")}, {"why", f.Why}, {"first", f.First},
 		{"client", strings.Join(by, "; ")}, {"sent", f.Statement}, {"server", f.ServerError},
 		{"log", strings.Join(f.LogLines, "\n")}, {"tried", strings.Join(f.Refused, "\n")}, {"fix", fix},
-		{"code", f.Code}, {"price", f.Price}, {"repeat", f.Repeat},
+		{"join", f.Join}, {"code", f.Code}, {"price", f.Price}, {"repeat", f.Repeat},
 	} {
 		if line[1] != "" {
 			lines = append(lines, line)

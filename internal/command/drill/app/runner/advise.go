@@ -58,6 +58,9 @@ func (r *Run) advise(ctx context.Context) error {
 	for {
 		open = slices.DeleteFunc(open, func(q *question) bool { return q.settle(true) })
 		if len(open) == 0 {
+			for _, app := range r.Result.Apps {
+				app.JoinFixes()
+			}
 			return nil
 		}
 		if err := r.confirm(ctx, open); err != nil {
@@ -147,7 +150,10 @@ func (r *Run) ask(ctx context.Context, app string, f *result.Finding, e advice.E
 func (c candidate) advice(of result.Advice) result.Advice {
 	a := c.Likely()
 	a.Driver, a.DriverVersion, a.Refused, a.Where = of.Driver, of.DriverVersion, of.Refused, c.where
-	a.Fix = cmp.Or(c.fix, a.Fix)
+	a.Fix, a.Suffixes = cmp.Or(c.fix, a.Fix), map[string]string{}
+	for _, v := range c.change.Suffixes {
+		a.Suffixes[v.Name] = v.Value
+	}
 	return a
 }
 

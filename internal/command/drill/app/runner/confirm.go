@@ -265,7 +265,7 @@ func (a *attempt) conclude(retrial judge.Retrial) {
 			f.Confidence, f.Proof = confidence, proof
 		case confidence == result.Likely && !c.Untested:
 			f.Advice = offered
-			f.Proof = "tested with " + c.Library + " " + c.Tested + ". In this app " + proof
+			f.Proof = c.TestedOn() + ". In this app " + proof
 		default:
 			f.Refused = append(f.Refused, offered.Fix+": "+proof)
 		}

@@ -1,0 +1,43 @@
+package result
+
+import (
+	"maps"
+	"slices"
+	"strings"
+)
+
+// JoinFixes sets Join for each fix that adds parameters to a URL which an earlier fix changes, too. Appended as they
+// are printed, both would begin with "?", and the second would become a part of the first one's value.
+func (a *App) JoinFixes() {
+	queries := map[string]string{}
+	for i := range a.Findings {
+		f := &a.Findings[i]
+		variables := map[string][]string{}
+		for _, name := range slices.Sorted(maps.Keys(f.Suffixes)) {
+			queries[name] = joinQueries(queries[name], f.Suffixes[name])
+			if query := queries[name]; query != f.Suffixes[name] {
+				variables[query] = append(variables[query], name)
+			}
+		}
+		var parts []string
+		for _, query := range slices.Sorted(maps.Keys(variables)) {
+			parts = append(parts, query+" to "+List(variables[query]))
+		}
+		if len(parts) > 0 {
+			f.Join = "for this fix and those above, add " + strings.Join(parts, "; ") + ". They were not tried together"
+		}
+	}
+}
+
+// joinQueries appends those parameters of second that first lacks. Each begins with "?" or "&", unless first is empty.
+func joinQueries(first, second string) string {
+	if first == "" {
+		return second
+	}
+	for parameter := range strings.SplitSeq(second[1:], "&") {
+		if name, _, _ := strings.Cut(parameter, "="); !strings.Contains("&"+first[1:], "&"+name+"=") {
+			first += "&" + parameter
+		}
+	}
+	return first
+}
