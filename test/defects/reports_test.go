@@ -29,10 +29,14 @@ func TestDrillApp_FindsReportedDefects(t *testing.T) {
 	}
 }
 
-// No fault that meets one request at a time shows this defect.
+// No fault that meets one request at a time shows this defect. Slow logins, as on a busy machine, let the requests of
+// a new pool run one at a time.
 func TestDrill_FindsAnErrorThatEndsOtherTransactions(t *testing.T) {
 	slow(t)
 	app, err := rig.ReadApp("peewee-lost", "testdata/reports/peewee-lost")
+	require.NoError(t, err)
+	app, err = app.Patched(`  database.set_allow_sync(False)
++ database.connect_params["on_connect"] = lambda _: asyncio.sleep(0.2)`)
 	require.NoError(t, err)
 	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"reset"}, Limit: 10 * time.Second})
 	require.Contains(t, findingsOf(found.Apps...), "lost ignored-error")

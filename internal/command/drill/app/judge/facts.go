@@ -127,6 +127,8 @@ type Record struct {
 	Rounds map[int][]requests.Round
 	// Single is set if rounds were sent one at a time during the fault.
 	Single *Single
+	// SecondCut is when an aimed fault was repeated beside other transactions. The recovery counts from then.
+	SecondCut time.Time
 	// Repeated are the apps that get this fault again, because chance may have decided its first run.
 	Repeated []string
 	// Doubted are the writes whose numbers of commits do not count in this record.

@@ -41,6 +41,9 @@ func (t *trial) watch() {
 		back: last(t.During).At, now: last(t.After).At, limit: t.Limit, rest: calm, rounds: proofRounds,
 		streaks: map[int]streak{}, symptoms: map[string]*symptom{}, seen: map[string]time.Time{}, exits: map[string]Process{},
 	}
+	if !t.SecondCut.IsZero() {
+		t.back = t.SecondCut
+	}
 	switch {
 	case t.Case.Write != "": // only one connection was cut
 		t.rounds, t.rest = proofRounds/2, calm/2

@@ -177,6 +177,25 @@ func TestOver_WaitsUntilTheLimit(t *testing.T) {
 	require.False(t, Over(b, r))
 }
 
+func TestOver_CountsNoSuccessFromBeforeTheSecondCut(t *testing.T) {
+	b := apiWithWorker()
+	cut := plan.Case{Kind: plan.Reset, Database: "postgres", Write: "INSERT jobs", Moment: tap.InTransaction}
+	r := recordOf(b, cut, normal, normal, times(11, 201))
+	r.After, r.Rounds[0][10].End = r.After[:len(r.After)/2], time.Time{}
+	require.True(t, Over(b, r))
+	r.SecondCut = r.Rounds[0][10].Start
+	require.False(t, Over(b, r))
+}
+
+func TestJudge_CountsTheRecoveryFromTheSecondCut(t *testing.T) {
+	b := apiWithWorker()
+	cut := plan.Case{Kind: plan.Reset, Database: "postgres", Write: "INSERT jobs", Moment: tap.InTransaction}
+	r := recordOf(b, cut, normal, normal, slices.Concat(times(20, 201), times(1, 503), times(39, 201)))
+	r.During[0].Uses = uses{api: busy().with(func(u *Use) { u.Cuts = []tap.Cut{{}} })}
+	r.SecondCut = r.Rounds[0][20].Start
+	require.InDelta(t, 0.1, Judge(b, r).Trials["api"].Recovery, 0.01)
+}
+
 func TestJudge_TakesAnExitForTheCauseOfWhatFollows(t *testing.T) {
 	b := apiWithWorker()
 	r := recordOf(b, plan.Case{Kind: plan.Reset, Database: "postgres"}, normal, uses{worker: waitingForJobs}, times(60, 0))

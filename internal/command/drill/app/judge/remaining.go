@@ -135,7 +135,7 @@ const slowSample, slowRound = 1500 * time.Millisecond, time.Second
 func (t *trial) starved(app string) bool {
 	end := Sum(t.After[len(t.After)/2:], t.user(app))
 	commits := slices.ContainsFunc(t.caused, func(w Write) bool { return w.App == app && end.Writes[w.Name].Count > 0 })
-	return t.now.Sub(t.back)/time.Duration(len(t.After)) > slowSample ||
+	return t.now.Sub(last(t.During).At)/time.Duration(len(t.After)) > slowSample ||
 		t.anyStreak(func(s streak) bool { return s.slow > (s.ended-s.failed)/2 }) ||
 		commits && t.anyStreak(func(s streak) bool { return s.failed == s.ended && s.failure.Status == 0 })
 }

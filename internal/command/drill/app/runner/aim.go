@@ -58,8 +58,8 @@ func (r *Run) tryAim(ctx context.Context, job task, group judge.Group) (*trial, 
 		return voidTrial(job.Case, job.apps, "it did not send "+job.Write+" again", false), nil
 	}
 	r.startLoad(ctx, &t.load, group.Chains, t.series, 0)
-	if job.Moment == tap.InTransaction && t.Single != nil { // the error of one transaction can end those beside it
-		if err := r.whileAimed(job, func() error { return r.sendAtOnce(ctx, t) }); err != nil {
+	if job.Moment == tap.InTransaction && t.Single != nil {
+		if err := r.cutBesideOthers(ctx, job, t); err != nil {
 			return nil, err
 		}
 	}
@@ -88,12 +88,20 @@ func (r *Run) whileAimed(job task, do func() error) error {
 	return nil
 }
 
-// sendAtOnce sends as many rounds as can run at once, and no others until they have ended.
-func (r *Run) sendAtOnce(ctx context.Context, t *trial) error {
+// cutBesideOthers ends one of several open transactions, because its error can end the others.
+func (r *Run) cutBesideOthers(ctx context.Context, job task, t *trial) error {
 	t.load.paused.Store(true)
 	defer t.load.paused.Store(false)
-	t.load.burst(maxRounds)
-	return r.awaitBurst(ctx, []*trial{t}, growTime)
+	sendAtOnce := func() error {
+		t.load.burst(maxRounds)
+		return r.awaitBurst(ctx, []*trial{t}, growTime)
+	}
+	// These rounds make the pool grow. Otherwise the transaction can fail while the other requests still log in.
+	if err := sendAtOnce(); err != nil {
+		return err
+	}
+	t.SecondCut = time.Now()
+	return r.whileAimed(job, sendAtOnce)
 }
 
 // sendUntilCut sends one round at a time until the fault has met its write. If one chain leads to that write, the
