@@ -57,7 +57,7 @@ func (e Entry) holdsFor(version string) bool {
 	return constraint.Check(used)
 }
 
-// TestedOn names the app that the entry's test cures. Its version is the one from before the fix, which can upgrade it.
+// TestedOn describes the entry's test app. If the fix is an upgrade, it names the version before that upgrade.
 func (o Offer) TestedOn() string {
 	uses := o.Library + " " + o.Tested
 	if o.Versions == allVersions {

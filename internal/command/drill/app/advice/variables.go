@@ -72,11 +72,7 @@ func Settings(variables []Variable, database, space string, hosts []string) []Va
 func Applied(variables []Variable, parameters string) (c Change) {
 	for _, v := range variables {
 		_, query, hasQuery := strings.Cut(v.Value, "?")
-		added := slices.DeleteFunc(strings.Split(parameters, "&"), func(parameter string) bool {
-			name, _, _ := strings.Cut(parameter, "=")
-			return strings.Contains("&"+query, "&"+name+"=")
-		})
-		if len(added) > 0 {
+		if added := result.MissingParameters(query, parameters); len(added) > 0 {
 			suffix := map[bool]string{true: "&", false: "?"}[hasQuery] + strings.Join(added, "&")
 			c.Suffixes = append(c.Suffixes, Variable{v.Name, suffix})
 		}

@@ -34,10 +34,13 @@ func joinQueries(first, second string) string {
 	if first == "" {
 		return second
 	}
-	for parameter := range strings.SplitSeq(second[1:], "&") {
-		if name, _, _ := strings.Cut(parameter, "="); !strings.Contains("&"+first[1:], "&"+name+"=") {
-			first += "&" + parameter
-		}
-	}
-	return first
+	return strings.Join(append([]string{first}, MissingParameters(first[1:], second[1:])...), "&")
+}
+
+// MissingParameters returns the parameters whose names a URL's query lacks. Neither argument begins with "?".
+func MissingParameters(query, parameters string) []string {
+	return slices.DeleteFunc(strings.Split(parameters, "&"), func(parameter string) bool {
+		name, _, _ := strings.Cut(parameter, "=")
+		return strings.Contains("&"+query, "&"+name+"=")
+	})
 }
