@@ -42,3 +42,23 @@ func server(list []process, name string) (process, bool) {
 	}
 	return process{}, false
 }
+
+// killAll kills the pod's processes with that name, and then those that they have started since p was listed. A backend
+// of PostgreSQL that survives can wait forever for a lock of a killed one, and PostgreSQL does not start beside it.
+func (n *Node) killAll(p pod, name string) error {
+	kill := func(p pod) (found bool) {
+		for _, proc := range p.processes {
+			if proc.called(name) {
+				n.signal(victim{PID: proc.pid, Start: proc.start}, syscall.SIGKILL)
+				found = true
+			}
+		}
+		return found
+	}
+	if !kill(p) {
+		return fmt.Errorf("no process %q runs in the pod", name)
+	}
+	pods, err := n.pods()
+	kill(pods[p.uid])
+	return err
+}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net"
 	"slices"
-	"syscall"
 	"time"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
@@ -155,17 +154,7 @@ func (n *Node) openTap(ctx context.Context, f Fault) error {
 // kill kills all processes of a server. It stays away for its clients, also if its pod starts it again.
 func (n *Node) kill(i *interception, p pod) error {
 	defer i.Reset(time.Hour, nil)
-	name, killed := databases[i.Database].process, 0
-	for _, proc := range p.processes {
-		if proc.called(name) {
-			n.signal(victim{PID: proc.pid, Start: proc.start}, syscall.SIGKILL)
-			killed++
-		}
-	}
-	if killed == 0 {
-		return fmt.Errorf("no process %q runs in the pod", name)
-	}
-	return nil
+	return n.killAll(p, databases[i.Database].process)
 }
 
 // order adds a fault to those of the drill or replaces it, and injects it.
