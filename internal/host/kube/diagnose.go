@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -202,37 +200,4 @@ func (d *diagnosis) describe(ctx context.Context, pod *corev1.Pod, reason string
 	}
 	return problem.New(code, "%s", what).
 		Do("Check its configuration and its logs: pawskind logs %s", pod.Name)
-}
-
-// errorPattern matches log lines that report an error.
-var errorPattern = regexp.MustCompile(`(?i)\b(error|fatal|panic|failed|exception|cannot|denied)\b`)
-
-// lastError returns the last error line of the pod's log, or its last line if there is no error.
-func (d *diagnosis) lastError(ctx context.Context, pod *corev1.Pod) string {
-	lines := int64(30)
-	for _, previous := range []bool{false, true} {
-		options := &corev1.PodLogOptions{Container: pods.MainContainer(pod), Previous: previous, TailLines: &lines}
-		log, err := d.client.Kube.CoreV1().Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
-		if err == nil {
-			if line := relevantLine(string(log)); line != "" {
-				return line
-			}
-		}
-	}
-	return ""
-}
-
-func relevantLine(log string) string {
-	const longest = 300
-	last := ""
-	for line := range strings.Lines(log) {
-		line = strings.TrimSpace(line)
-		if line != "" && (last == "" || errorPattern.MatchString(line) || !errorPattern.MatchString(last)) {
-			last = line
-		}
-	}
-	if runes := []rune(last); len(runes) > longest {
-		return string(runes[:longest]) + "..."
-	}
-	return last
 }

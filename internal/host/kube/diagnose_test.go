@@ -110,12 +110,6 @@ func TestJudge_WaitsForWhatCanPass(t *testing.T) {
 	}
 }
 
-func TestRelevantLine(t *testing.T) {
-	require.Equal(t, "b ERROR bad", relevantLine("a\nb ERROR bad\nc\n\n"))
-	require.Equal(t, "c", relevantLine("a\nc\n"))
-	require.Empty(t, relevantLine(""))
-}
-
 func TestStepFor(t *testing.T) {
 	env, err := render.Environment(configOf(project.ProfileFull), t.TempDir())
 	require.NoError(t, err)
