@@ -51,7 +51,8 @@ func (d *drill) tidy(ctx context.Context, putBack func(context.Context) error) e
 	}
 	d.Show(95, "Waiting for the databases")
 	if err := d.stage.AwaitHealth(ctx, isDatabase); err != nil {
-		return problem.New(problem.EnvironmentTimeout, "the databases are not healthy again").Do("Run pawskind up")
+		return problem.New(problem.EnvironmentTimeout, "the databases are not healthy again").Because(err).
+			Do("Read the member's log with pawskind logs, then run pawskind up")
 	}
 	d.Show(98, "Restarting the apps")
 	if err := d.stage.Restart(ctx, d.run.Disturbed()); err != nil {
