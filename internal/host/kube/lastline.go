@@ -9,16 +9,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
 // errorPattern matches log lines that report an error.
 var errorPattern = regexp.MustCompile(`(?i)\b(error|fatal|panic|failed|exception|cannot|denied)\b`)
-
-// postgresNoise matches what fills the log of a PostgreSQL member that does not start, and never says why: the errors
-// that probes cause, and the indented output of pg_controldata.
-var postgresNoise = regexp.MustCompile(`the database system is (starting up|not yet accepting connections)|` +
-	`Retry got exception: connection problems|establishing a new patroni|:\d+ - (rejecting connections|no response)|^  `)
 
 // recentLines is how many lines are searched for an error. fetchedLines leaves that many after the noise.
 const recentLines, fetchedLines = 30, 1000
@@ -42,7 +38,7 @@ func relevantLine(component, log string) string {
 	const longest = 300
 	var lines []string
 	for line := range strings.Lines(log) {
-		if component == naming.Postgres && postgresNoise.MatchString(line) {
+		if component == naming.Postgres && patroni.IsNoise(line) {
 			continue
 		}
 		if line = strings.TrimSpace(line); line != "" {

@@ -7,7 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"strings"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -106,37 +106,21 @@ func (s *Stage) Switchover(ctx context.Context, database string) (err error) {
 // the last probe found.
 func (s *Stage) AwaitHealth(ctx context.Context, chosen func(component string) bool) error {
 	var first time.Time
-	var troubles []string
+	var unhealthy health.Report
 	for {
 		if report, err := s.client.Report(ctx, s.namespace, s.Env.Name); err == nil {
 			if first.IsZero() {
 				first = report.Time
 			}
-			if troubles = troublesOf(report.Components, chosen); len(troubles) == 0 && report.Time.After(first) {
+			unhealthy.Components = slices.DeleteFunc(report.Components, func(c health.Component) bool {
+				return !chosen(c.Name) || c.Health == v1alpha1.Healthy
+			})
+			if len(unhealthy.Components) == 0 && report.Time.After(first) {
 				return nil
 			}
 		}
 		if sleep.For(ctx, pollInterval) != nil {
-			return errors.New(cmp.Or(strings.Join(troubles, "; "), "the operator reports no new probe"))
+			return errors.New(cmp.Or(unhealthy.DescribeUnhealthy(), "the operator reports no new probe"))
 		}
 	}
-}
-
-// troublesOf describes the chosen components that are not healthy: by their members, or else by their summary.
-func troublesOf(components []health.Component, chosen func(component string) bool) (troubles []string) {
-	for _, c := range components {
-		if !chosen(c.Name) || c.Health == v1alpha1.Healthy {
-			continue
-		}
-		before := len(troubles)
-		for _, m := range c.Members {
-			if m.Health != v1alpha1.Healthy {
-				troubles = append(troubles, fmt.Sprintf("%s (%s)", m.Name, cmp.Or(m.Message, string(m.Health))))
-			}
-		}
-		if len(troubles) == before {
-			troubles = append(troubles, fmt.Sprintf("%s (%s)", c.Name, c.Summary))
-		}
-	}
-	return troubles
 }
