@@ -31,8 +31,6 @@ type link struct {
 	refused                      bool
 	// silentLogin is set if the silence began during the login. The server can end that, but the client never knows.
 	silentLogin bool
-	// sent are the marks of the requests without a reply.
-	sent []string
 	// farewell is sent to the client when the server's side has ended.
 	farewell []byte
 }
@@ -117,7 +115,7 @@ func (l *link) run() {
 		defer close(replied)
 		l.passReplies(&stream{in: server.in, out: client, finder: finder}, client)
 	}()
-	if l.passRequests(&stream{in: client.in, out: server, finder: finder, found: l.noteSent}) && !l.silent() {
+	if l.passRequests(&stream{in: client.in, out: server, finder: finder}) && !l.silent() {
 		l.locked(func() {
 			if l.left = true; !l.ended && l.dialect.blocks() {
 				l.tap.note(l, Activity{Abandoned: 1})
@@ -128,9 +126,6 @@ func (l *link) run() {
 		}
 	}
 }
-
-// noteSent remembers the marks of a request, because a reply that repeats them brings nothing new.
-func (l *link) noteSent(marks []string) { l.locked(func() { l.sent = addTo(l.sent, marks...) }) }
 
 func (l *link) connect() (end, error) {
 	server, err := l.tap.Dial(l.address)
@@ -205,7 +200,7 @@ func (l *link) passReplies(s *stream, client net.Conn) {
 		}
 		holding = !r.done && (holding || l.tap.aims(l, r.announces, AfterCommit, false))
 		if r.done || r.pushed {
-			l.tap.deliver(l, s.takeMarks())
+			l.tap.deliver(l, s.takeMarks(), r.own)
 		}
 		if !holding && s.in.Buffered() == 0 && !l.holdsQueued(r) {
 			_ = s.flush() // what the server commits also counts after the client has gone

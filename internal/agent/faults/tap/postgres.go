@@ -38,6 +38,7 @@ type batch struct {
 	pending []*execution
 	// commits is the name of the transaction that it is to commit.
 	commits string
+	marks   []string
 	result  reply
 }
 
@@ -107,7 +108,9 @@ func (p *postgres) readRequest(s *stream) (string, error) {
 		p.known.Checking = check.MatchString(p.prepared[name].text)
 		return "", nil
 	}
-	switch marks := s.takeMarks(); kind {
+	marks := s.takeMarks()
+	p.next.marks = addTo(p.next.marks, marks...)
+	switch kind {
 	case 'B':
 		portal, name := texts(body)
 		p.portals[portal], p.next.begun = execution{statement: p.prepared[name], marks: marks}, true
@@ -209,7 +212,7 @@ func (p *postgres) readReply(s *stream) (reply, error) {
 			p.known.Name = shorten(value)
 		}
 	case 'A':
-		return reply{pushed: true}, nil
+		return reply{pushed: true, own: current.marks}, nil
 	case 'E', 'N':
 		var report pgproto3.ErrorResponse
 		// It has the fields before the part that was not kept.
@@ -266,7 +269,7 @@ func (p *postgres) ready(idle bool) reply {
 		return reply{}
 	}
 	r := p.sent[0].result
-	p.sent, r.done = p.sent[1:], true
+	p.sent, r.done, r.own = p.sent[1:], true, p.sent[0].marks
 	if idle || len(r.committed) > 0 {
 		p.ended++
 	}

@@ -224,3 +224,12 @@ func TestPostgres_TellsACheckFromAStatement(t *testing.T) {
 		}
 	}
 }
+
+func TestPostgres_KnowsTheMarksOfEachRequestOfAPipeline(t *testing.T) {
+	p := loggedIn(t)
+	s := exchange(t, p, query("SELECT pg_notify('jobs', '"+mark+"')"), query("SELECT * FROM jobs"), tag("SELECT 1"),
+		&pgproto3.NotificationResponse{Channel: "jobs", Payload: mark})
+	require.Equal(t, []string{mark}, s.last.own)
+	require.Equal(t, []string{mark}, exchange(t, p, idle).last.own)
+	require.Empty(t, exchange(t, p, tag("SELECT 1"), idle).last.own)
+}

@@ -16,6 +16,7 @@ type redis struct {
 	// queued has the commands since MULTI; it is nil outside of a transaction.
 	queued       *transaction
 	queuedWrites []string // its name() for each command would take quadratic time
+	queuedMarks  []string
 	// subscribed is set once the client has subscribed. In RESP 2, messages then look like replies.
 	subscribed bool
 	session
@@ -25,6 +26,7 @@ type redis struct {
 type command struct {
 	verb, text string
 	commits    transaction
+	marks      []string
 	// duty is set for a blocking read.
 	duty string
 	// queued is as in reply.
@@ -47,7 +49,7 @@ func (r *redis) readRequest(s *stream) (string, error) {
 	e := &execution{statement: parseCommand(verb, v.words, r.scripts), marks: s.takeMarks(), changed: true}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	c := command{verb: verb, text: e.text}
+	c := command{verb: verb, text: e.text, marks: e.marks}
 	r.known.Checking = verb == "PING"
 	switch r.known.Last = e.text; {
 	case strings.HasSuffix(verb, "SUBSCRIBE"): // the server answers once for each channel
@@ -60,14 +62,14 @@ func (r *redis) readRequest(s *stream) (string, error) {
 			r.known.Settings = addTo(r.known.Settings, "SELECT "+r.known.Space)
 		}
 	case verb == "MULTI":
-		r.queued, r.queuedWrites = &transaction{}, nil
+		r.queued, r.queuedWrites, r.queuedMarks = &transaction{}, nil, nil
 	case verb == "DISCARD":
 		r.queued = nil
 	case verb == "EXEC" && r.queued != nil:
-		c.commits, r.queued = *r.queued, nil
+		c.commits, c.marks, r.queued = *r.queued, r.queuedMarks, nil
 	case r.queued != nil:
 		r.queued.add(e)
-		r.queuedWrites = addTo(r.queuedWrites, e.writes...)
+		r.queuedWrites, r.queuedMarks = addTo(r.queuedWrites, e.writes...), addTo(r.queuedMarks, e.marks...)
 		c.queued = strings.Join(r.queuedWrites, ", ")
 	default:
 		c.commits.add(e)
@@ -101,16 +103,23 @@ func (r *redis) readReply(s *stream) (reply, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	pushed := (v.kind == '>' || v.kind == '*' && r.subscribed) && r.push(v.words)
-	if pushed || v.kind == '>' || len(r.sent) == 0 {
+	if pushed && strings.HasSuffix(v.words[0], "subscribe") { // it repeats the name of the channel
+		return reply{pushed: true, own: s.marks}, nil
+	}
+	if len(r.sent) == 0 {
 		return reply{pushed: pushed}, nil
 	}
 	c := r.sent[0]
+	if pushed || v.kind == '>' {
+		return reply{pushed: pushed, own: c.marks}, nil
+	}
 	r.sent = r.sent[1:]
-	done := reply{done: true, statements: []string{c.text}, queued: c.queued}
+	done := reply{done: true, statements: []string{c.text}, queued: c.queued, own: c.marks}
 	switch {
 	case v.kind == '-' || v.kind == '!':
 		r.reads = slices.DeleteFunc(slices.Clone(r.reads), func(duty string) bool { return duty == c.duty })
-		return failure(strings.Join(v.words, " ")), nil
+		done = failure(strings.Join(v.words, " "))
+		done.own = c.marks
 	case !v.null || strings.HasPrefix(c.verb, "EVAL") || c.verb == "FCALL" || c.verb == "GETSET":
 		done.committed = []transaction{c.commits} // not an EXEC that WATCH has stopped, nor a pop of an empty queue
 	}

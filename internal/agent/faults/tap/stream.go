@@ -23,8 +23,6 @@ type stream struct {
 	// finder is nil if marks do not matter. marks are those that were read since the last takeMarks.
 	finder *markFinder
 	marks  []string
-	// found is called with them as they are read, unless it is nil.
-	found func([]string)
 }
 
 func (s *stream) takeMarks() (marks []string) {
@@ -61,10 +59,7 @@ func (s *stream) take(size, keep int) ([]byte, error) {
 		size -= len(chunk)
 		if s.finder != nil {
 			tail = append(tail[max(len(tail)-markSize, 0):], chunk...) // a mark can lie in two chunks
-			marks := s.finder.find(tail)
-			if s.marks = addTo(s.marks, marks...); len(marks) > 0 && s.found != nil {
-				s.found(marks)
-			}
+			s.marks = addTo(s.marks, s.finder.find(tail)...)
 		}
 		_, _ = s.in.Discard(len(chunk)) // they are buffered
 	}
@@ -103,6 +98,9 @@ type reply struct {
 	code, message string
 	// pushed is set if it is no answer, but a message for a subscription.
 	pushed bool
+	// own are the marks of the request that the server is answering. Other requests of a pipeline do not count: a worker
+	// can fetch a job on the connection that has just added it.
+	own []string
 	// done is set if the message ends a request. The other fields then describe that request.
 	done, failed bool
 	// statements are the texts of those that succeeded.

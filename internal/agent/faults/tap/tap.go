@@ -126,17 +126,14 @@ func (t *Tap) count(l *link, r reply) (committed string) {
 // maxDelivered is the most marks of a reply that hands out work. One with more is a list.
 const maxDelivered = 10
 
-// deliver notes the marks that a reply brings to a client.
-func (t *Tap) deliver(l *link, marks []string) {
+// deliver notes the marks that a reply brings to a client. Those of its own request are nothing new.
+func (t *Tap) deliver(l *link, marks, own []string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, mark := range marks {
-		if !slices.Contains(l.sent, mark) && len(marks) <= maxDelivered && len(t.unread.Steps) < maxSteps {
+		if !slices.Contains(own, mark) && len(marks) <= maxDelivered && len(t.unread.Steps) < maxSteps {
 			t.unread.Steps = append(t.unread.Steps, Step{Mark: mark, Client: l.from, Port: l.peer.Port(), At: t.Now()})
 		}
-	}
-	if len(l.sent) > 0 && !l.describe().Waiting {
-		l.sent = nil
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 	"sync/atomic"
 	"syscall"
 	"testing"
@@ -212,6 +213,35 @@ func TestRead_HasTheMarksThatAReplyBrings(t *testing.T) {
 	_, err = ask(connect(), "BRPOP jobs 0")
 	require.Error(t, err)
 	require.Empty(t, tap.Read().Steps, "a lost reply brings nothing")
+}
+
+func TestRead_TellsTheMarksThatAReplyBringsFromThoseThatItRepeats(t *testing.T) {
+	for name, c := range map[string]struct {
+		requests, answer string
+		brought          int
+	}{
+		"its own request":            {encode("GET", mark), encode(mark), 0},
+		"its transaction":            {"MULTI\r\n" + encode("GET", mark) + "EXEC\r\n", "+OK\r\n+QUEUED\r\n" + encode(mark), 0},
+		"its subscription":           {encode("SUBSCRIBE", mark), encode("subscribe", mark, "1"), 0},
+		"a message that it sends":    {encode("PUBLISH", "a", mark), ">" + encode("message", "a", mark)[1:] + ":1\r\n", 0},
+		"a job in the same pipeline": {encode("LPUSH", "jobs", mark) + "RPOP jobs\r\n", ":1\r\n" + encode(mark), 1},
+	} {
+		server := listen(t)
+		tap, connect := open(t, server.Addr().String())
+		client := connect()
+		_, err := fmt.Fprint(client, c.requests)
+		require.NoError(t, err)
+		accepted, err := server.Accept()
+		require.NoError(t, err)
+		_, err = io.ReadFull(accepted, make([]byte, len(c.requests)))
+		require.NoError(t, err)
+		_, err = fmt.Fprint(accepted, c.answer)
+		require.NoError(t, err)
+		_, err = io.ReadFull(client, make([]byte, len(c.answer)))
+		require.NoError(t, err)
+		require.Len(t, slices.DeleteFunc(tap.Read().Steps, func(s Step) bool { return s.Write != "" }), c.brought, name)
+		require.NoError(t, accepted.Close())
+	}
 }
 
 func TestAim_CountsTheRestOfAPipeline(t *testing.T) {
