@@ -202,3 +202,22 @@ func TestDrill_StallsTheWritesOfAWorker(t *testing.T) {
 	require.Contains(t, findingsOf(found.App("worker")), "half-done open-transaction")
 	require.Equal(t, result.Passed, found.App("app").Verdict)
 }
+
+// Redis hands the job to the waiting worker before it answers the request that has added it.
+func TestDrill_TellsAJobFromItsRequestInOneProcess(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app, err := rig.ReadApp("one-process", "testdata/libraries/ioredis")
+	require.NoError(t, err)
+	app, err = app.Patched(`+ (async (worker) => {
++   for (;;) await redis.rpush("receipts", (await worker.blpop("jobs", 0))[1]);
++ })(redis.duplicate());
+  async function order(id) {
+-   await redis.multi().rpush("orders", id).sadd("items", id).exec();
+-   await redis.rpush("receipts", id);
++   await redis.rpush("jobs", id);
+`)
+	require.NoError(t, err)
+	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"lost-reply"}, Libraries: withoutAdvice()})
+	require.ElementsMatch(t, []string{"doubled blind-retry", "lost lost-job"}, findingsOf(found.Apps...))
+}

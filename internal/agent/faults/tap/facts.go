@@ -163,6 +163,9 @@ type Step struct {
 	// Write is such as "INSERT orders", "PUBLISH news", or "SELECT add_job" for a function. It is empty for a reply.
 	Write string    `json:"write"`
 	At    time.Time `json:"at"`
+	// Sent is when its sender sent the statement or the reply. Unlike At, it puts causes before their effects: a waiting
+	// worker can get a job before the client that has added it gets its reply.
+	Sent time.Time `json:"sent"`
 	// Unreplicated is set if the server was cut off from its replicas.
 	Unreplicated bool `json:"unreplicated,omitempty"`
 }

@@ -143,7 +143,7 @@ func (l *link) connect() (end, error) {
 // passRequests passes the client's messages on. It reports whether the client has ended the connection.
 func (l *link) passRequests(s *stream) bool {
 	for {
-		commits, err := l.dialect.readRequest(s)
+		commits, err := l.dialect.readRequest(s, l.tap.Now)
 		if err != nil {
 			return true
 		}

@@ -6,7 +6,7 @@ import "time"
 const OrderPort = 7072
 
 // Version is that of orders and answers. A drill and its agents need the same one.
-const Version = 2
+const Version = 3
 
 // Order is a request of a drill to the agent of a node. An empty one only keeps the drill's faults from ending.
 type Order struct {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgproto3"
 )
@@ -38,7 +39,6 @@ type batch struct {
 	pending []*execution
 	// commits is the name of the transaction that it is to commit.
 	commits string
-	marks   []string
 	result  reply
 }
 
@@ -94,7 +94,7 @@ func texts(body []byte) (first, second string) {
 	return string(a), string(b)
 }
 
-func (p *postgres) readRequest(s *stream) (string, error) {
+func (p *postgres) readRequest(s *stream, now func() time.Time) (string, error) {
 	kind, body, err := readMessage(s, querySize)
 	if err != nil {
 		return "", err
@@ -109,7 +109,10 @@ func (p *postgres) readRequest(s *stream) (string, error) {
 		return "", nil
 	}
 	marks := s.takeMarks()
-	p.next.marks = addTo(p.next.marks, marks...)
+	p.next.result.own = addTo(p.next.result.own, marks...)
+	if kind != 'S' { // a COMMIT does not wait for the Sync
+		p.next.result.asked = now()
+	}
 	switch kind {
 	case 'B':
 		portal, name := texts(body)
@@ -212,7 +215,7 @@ func (p *postgres) readReply(s *stream) (reply, error) {
 			p.known.Name = shorten(value)
 		}
 	case 'A':
-		return reply{pushed: true, own: current.marks}, nil
+		return reply{pushed: true, own: current.result.own}, nil
 	case 'E', 'N':
 		var report pgproto3.ErrorResponse
 		// It has the fields before the part that was not kept.
@@ -269,7 +272,7 @@ func (p *postgres) ready(idle bool) reply {
 		return reply{}
 	}
 	r := p.sent[0].result
-	p.sent, r.done, r.own = p.sent[1:], true, p.sent[0].marks
+	p.sent, r.done = p.sent[1:], true
 	if idle || len(r.committed) > 0 {
 		p.ended++
 	}

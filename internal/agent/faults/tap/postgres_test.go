@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/uuid"
 	"github.com/jackc/pgx/v5/pgproto3"
@@ -47,7 +48,7 @@ func exchange(t *testing.T, p *postgres, messages ...pgproto3.Message) (s seen) 
 		data, err := m.Encode(nil)
 		require.NoError(t, err)
 		if _, fromClient := m.(pgproto3.FrontendMessage); fromClient {
-			name, err := p.readRequest(streamOf(data, io.Discard))
+			name, err := p.readRequest(streamOf(data, io.Discard), time.Now)
 			require.NoError(t, err)
 			s.request(name)
 		} else {
@@ -183,7 +184,7 @@ func TestStream_HoldsOnlyTheEndOfALargeMessage(t *testing.T) {
 	require.NoError(t, err)
 	var passed bytes.Buffer
 	s := streamOf(data, &passed)
-	commits, err := newPostgres().readRequest(s)
+	commits, err := newPostgres().readRequest(s, time.Now)
 	require.NoError(t, err)
 	require.Equal(t, "INSERT files", commits)
 	require.Less(t, passed.Len(), len(data))
@@ -225,11 +226,14 @@ func TestPostgres_TellsACheckFromAStatement(t *testing.T) {
 	}
 }
 
-func TestPostgres_KnowsTheMarksOfEachRequestOfAPipeline(t *testing.T) {
-	p := loggedIn(t)
+func TestPostgres_KnowsTheMarksAndTheTimeOfEachRequestOfAPipeline(t *testing.T) {
+	p, began := loggedIn(t), time.Now()
 	s := exchange(t, p, query("SELECT pg_notify('jobs', '"+mark+"')"), query("SELECT * FROM jobs"), tag("SELECT 1"),
 		&pgproto3.NotificationResponse{Channel: "jobs", Payload: mark})
 	require.Equal(t, []string{mark}, s.last.own)
-	require.Equal(t, []string{mark}, exchange(t, p, idle).last.own)
+	answered := time.Now()
+	s = exchange(t, p, idle)
+	require.Equal(t, []string{mark}, s.last.own)
+	require.WithinRange(t, s.last.asked, began, answered)
 	require.Empty(t, exchange(t, p, tag("SELECT 1"), idle).last.own)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 )
 
 // redis follows a connection in RESP 2 or 3.
@@ -27,6 +28,7 @@ type command struct {
 	verb, text string
 	commits    transaction
 	marks      []string
+	asked      time.Time
 	// duty is set for a blocking read.
 	duty string
 	// queued is as in reply.
@@ -40,7 +42,7 @@ func newRedis(known *scripts) *redis {
 // maxUnanswered limits the memory for a client that has switched replies off.
 const maxUnanswered = 100_000
 
-func (r *redis) readRequest(s *stream) (string, error) {
+func (r *redis) readRequest(s *stream, now func() time.Time) (string, error) {
 	v, err := readValue(s)
 	if err != nil || len(v.words) == 0 {
 		return "", err
@@ -49,7 +51,7 @@ func (r *redis) readRequest(s *stream) (string, error) {
 	e := &execution{statement: parseCommand(verb, v.words, r.scripts), marks: s.takeMarks(), changed: true}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	c := command{verb: verb, text: e.text, marks: e.marks}
+	c := command{verb: verb, text: e.text, marks: e.marks, asked: now()}
 	r.known.Checking = verb == "PING"
 	switch r.known.Last = e.text; {
 	case strings.HasSuffix(verb, "SUBSCRIBE"): // the server answers once for each channel
@@ -114,7 +116,7 @@ func (r *redis) readReply(s *stream) (reply, error) {
 		return reply{pushed: pushed, own: c.marks}, nil
 	}
 	r.sent = r.sent[1:]
-	done := reply{done: true, statements: []string{c.text}, queued: c.queued, own: c.marks}
+	done := reply{done: true, statements: []string{c.text}, queued: c.queued, own: c.marks, asked: c.asked}
 	switch {
 	case v.kind == '-' || v.kind == '!':
 		r.reads = slices.DeleteFunc(slices.Clone(r.reads), func(duty string) bool { return duty == c.duty })

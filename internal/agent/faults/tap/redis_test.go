@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -12,7 +13,7 @@ import (
 func talk(t *testing.T, r *redis, requests, replies string) (s seen) {
 	t.Helper()
 	for in := streamOf([]byte(requests), io.Discard); ; {
-		name, err := r.readRequest(in)
+		name, err := r.readRequest(in, time.Now)
 		if err != nil {
 			break
 		}

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"io"
+	"time"
 )
 
 // spillSize is the most that a stream holds back. querySize and keepSize are the most that it parses of a query, and of
@@ -82,7 +83,7 @@ func (s *stream) line() (string, error) {
 // dialect follows one connection in the protocol of a database. Requests and replies are read concurrently.
 type dialect interface {
 	// readRequest reads a message of the client, and returns the name of the transaction that it commits, if any.
-	readRequest(*stream) (commits string, err error)
+	readRequest(s *stream, now func() time.Time) (commits string, err error)
 	readReply(*stream) (reply, error)
 	// describe sets what only the protocol knows of a connection.
 	describe(*Connection)
@@ -106,6 +107,8 @@ type reply struct {
 	// statements are the texts of those that succeeded.
 	statements []string
 	committed  []transaction
+	// asked is when the client sent it.
+	asked time.Time
 	// open is the name of the transaction that goes on, as far as it is known.
 	open string
 	// queued is the same for Redis, which only queues the commands of a transaction.

@@ -113,7 +113,7 @@ func (t *Tap) count(l *link, r reply) (committed string) {
 			committed, l.refused = one.name(), false
 		}
 		for _, step := range one.steps() {
-			step.Client, step.Port, step.At, step.Unreplicated = c.Client, c.Port, now, t.cutOff
+			step.Client, step.Port, step.At, step.Sent, step.Unreplicated = c.Client, c.Port, now, r.asked, t.cutOff
 			if len(t.unread.Steps) < maxSteps {
 				t.unread.Steps = append(t.unread.Steps, step)
 			}
@@ -132,7 +132,8 @@ func (t *Tap) deliver(l *link, marks, own []string) {
 	defer t.mu.Unlock()
 	for _, mark := range marks {
 		if !slices.Contains(own, mark) && len(marks) <= maxDelivered && len(t.unread.Steps) < maxSteps {
-			t.unread.Steps = append(t.unread.Steps, Step{Mark: mark, Client: l.from, Port: l.peer.Port(), At: t.Now()})
+			now := t.Now()
+			t.unread.Steps = append(t.unread.Steps, Step{Mark: mark, Client: l.from, Port: l.peer.Port(), At: now, Sent: now})
 		}
 	}
 }

@@ -63,6 +63,28 @@ func ask(c net.Conn, command string) (string, error) {
 	return bufio.NewReader(c).ReadString('\r')
 }
 
+// send returns the server's end of a new connection, once the first requests have arrived there.
+func send(t *testing.T, client net.Conn, server net.Listener, requests string) net.Conn {
+	t.Helper()
+	_, err := fmt.Fprint(client, requests)
+	require.NoError(t, err)
+	accepted, err := server.Accept()
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = accepted.Close() })
+	_, err = io.ReadFull(accepted, make([]byte, len(requests)))
+	require.NoError(t, err)
+	return accepted
+}
+
+// pass returns when some replies have reached the client.
+func pass(t *testing.T, server, client net.Conn, replies string) {
+	t.Helper()
+	_, err := fmt.Fprint(server, replies)
+	require.NoError(t, err)
+	_, err = io.ReadFull(client, make([]byte, len(replies)))
+	require.NoError(t, err)
+}
+
 func TestAim_CutsOneWriteAtItsMoment(t *testing.T) {
 	for moment, carriedOut := range map[Moment]int32{BeforeCommit: 2, AfterCommit: 3} {
 		server, count := serve(t, ":1\r\n")
@@ -220,28 +242,33 @@ func TestRead_TellsTheMarksThatAReplyBringsFromThoseThatItRepeats(t *testing.T) 
 		requests, answer string
 		brought          int
 	}{
-		"its own request":            {encode("GET", mark), encode(mark), 0},
-		"its transaction":            {"MULTI\r\n" + encode("GET", mark) + "EXEC\r\n", "+OK\r\n+QUEUED\r\n" + encode(mark), 0},
-		"its subscription":           {encode("SUBSCRIBE", mark), encode("subscribe", mark, "1"), 0},
-		"a message that it sends":    {encode("PUBLISH", "a", mark), ">" + encode("message", "a", mark)[1:] + ":1\r\n", 0},
-		"a job in the same pipeline": {encode("LPUSH", "jobs", mark) + "RPOP jobs\r\n", ":1\r\n" + encode(mark), 1},
+		"its own request":       {encode("GET", mark), encode(mark), 0},
+		"its transaction":       {"MULTI\r\n" + encode("GET", mark) + "EXEC\r\n", "+OK\r\n+QUEUED\r\n" + encode(mark), 0},
+		"its subscription":      {encode("SUBSCRIBE", mark), encode("subscribe", mark, "1"), 0},
+		"its own message":       {encode("PUBLISH", "a", mark), ">" + encode("message", "a", mark)[1:] + ":1\r\n", 0},
+		"a job in its pipeline": {encode("LPUSH", "jobs", mark) + "RPOP jobs\r\n", ":1\r\n" + encode(mark), 1},
 	} {
 		server := listen(t)
 		tap, connect := open(t, server.Addr().String())
 		client := connect()
-		_, err := fmt.Fprint(client, c.requests)
-		require.NoError(t, err)
-		accepted, err := server.Accept()
-		require.NoError(t, err)
-		_, err = io.ReadFull(accepted, make([]byte, len(c.requests)))
-		require.NoError(t, err)
-		_, err = fmt.Fprint(accepted, c.answer)
-		require.NoError(t, err)
-		_, err = io.ReadFull(client, make([]byte, len(c.answer)))
-		require.NoError(t, err)
+		pass(t, send(t, client, server, c.requests), client, c.answer)
 		require.Len(t, slices.DeleteFunc(tap.Read().Steps, func(s Step) bool { return s.Write != "" }), c.brought, name)
-		require.NoError(t, accepted.Close())
 	}
+}
+
+func TestRead_KnowsThatAJobWasSentBeforeItArrived(t *testing.T) {
+	server := listen(t)
+	tap, connect := open(t, server.Addr().String())
+	producer := connect()
+	toProducer := send(t, producer, server, encode("RPUSH", "jobs", mark))
+	worker := connect()
+	pass(t, send(t, worker, server, "BLPOP jobs 0\r\n"), worker, encode("jobs", mark))
+	pass(t, toProducer, producer, ":1\r\n")
+	steps := tap.Read().Steps
+	require.Len(t, steps, 2)
+	require.Equal(t, "RPUSH jobs", steps[1].Write)
+	require.NotZero(t, steps[1].Sent)
+	require.Less(t, steps[1].Sent, steps[0].Sent)
 }
 
 func TestAim_CountsTheRestOfAPipeline(t *testing.T) {

@@ -103,7 +103,8 @@ func last(samples []Sample) (s Sample) {
 // Step is a committed statement with a mark. Without a name, it is a reply that has brought the mark to its user.
 type Step struct {
 	Write
-	At           time.Time
+	// Sent and At are as in tap.Step.
+	Sent, At     time.Time
 	Unreplicated bool
 }
 

@@ -143,7 +143,8 @@ func (t *trial) moved(m trace) (at time.Time) {
 	var seen []Write
 	for _, s := range m.steps {
 		if s.Name != "" && !slices.Contains(seen, s.Write) {
-			seen, at = append(seen, s.Write), last(t.Before).At.Add(s.At.Sub(last(t.Before).NodeTime))
+			committed := last(t.Before).At.Add(s.At.Sub(last(t.Before).NodeTime))
+			seen, at = append(seen, s.Write), choose(committed.After(at), committed, at)
 		}
 	}
 	return at

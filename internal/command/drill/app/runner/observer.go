@@ -147,8 +147,9 @@ func (o *observer) addActivity(s judge.Sample, facts tap.Facts) {
 	}
 	for _, step := range facts.Steps {
 		u := judge.User{App: o.stage.Owner(step.Client), Database: facts.Database}
-		o.steps[step.Mark] = append(o.steps[step.Mark],
-			judge.Step{Write: judge.Write{User: u, Name: step.Write}, At: step.At, Unreplicated: step.Unreplicated})
+		o.steps[step.Mark] = append(o.steps[step.Mark], judge.Step{
+			Write: judge.Write{User: u, Name: step.Write}, Sent: step.Sent, At: step.At, Unreplicated: step.Unreplicated,
+		})
 	}
 }
 
@@ -230,14 +231,14 @@ func (o *observer) present() (Scene, map[string][]string) {
 	return o.scene, addresses
 }
 
-// stepsOf returns the steps of some marks, in the order of their commits.
+// stepsOf returns the steps of some marks, in the order in which they were sent.
 func (o *observer) stepsOf(marks []string) map[string][]judge.Step {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	steps := map[string][]judge.Step{}
 	for _, mark := range marks {
 		steps[mark] = slices.Clone(o.steps[mark])
-		slices.SortStableFunc(steps[mark], func(a, b judge.Step) int { return a.At.Compare(b.At) })
+		slices.SortStableFunc(steps[mark], func(a, b judge.Step) int { return a.Sent.Compare(b.Sent) })
 	}
 	return steps
 }
