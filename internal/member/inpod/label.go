@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -91,19 +92,33 @@ func (k Kubernetes) try(ctx context.Context, label Label) error {
 	if err := client.patch(ctx, label.Pod, "merge-patch", patch); err != nil || label.Role != label.Leading {
 		return err
 	}
-	leaders, err := client.list(ctx, naming.LabelComponent+"="+label.Component+","+naming.LabelRole+"="+label.Leading)
+	rivals, err := client.rivals(ctx, label)
 	if err != nil {
 		return err
 	}
-	for _, other := range leaders {
-		if other.Name == label.Pod {
-			continue
-		}
+	for _, other := range rivals {
 		if err := client.demote(ctx, other.Name, label.Leading); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// CheckUnrivalled returns an error if another pod than the label's has the leading role, or if that is unknown.
+func (k Kubernetes) CheckUnrivalled(ctx context.Context, label Label) error {
+	if k.pods == "" {
+		return nil
+	}
+	client, err := k.connect()
+	if err != nil {
+		return err
+	}
+	defer client.CloseIdleConnections()
+	rivals, err := client.rivals(ctx, label)
+	if len(rivals) > 0 {
+		return fmt.Errorf("%s is labelled as the %s", rivals[0].Name, label.Leading)
+	}
+	return err
 }
 
 // Counts are the numbers of a component's pods.
@@ -192,6 +207,12 @@ func (s session) demote(ctx context.Context, pod, leading string) error {
 }
 
 type metadata struct{ Name, DeletionTimestamp string }
+
+// rivals returns the other pods that have the leading role.
+func (s session) rivals(ctx context.Context, label Label) ([]metadata, error) {
+	leaders, err := s.list(ctx, naming.LabelComponent+"="+label.Component+","+naming.LabelRole+"="+label.Leading)
+	return slices.DeleteFunc(leaders, func(pod metadata) bool { return pod.Name == label.Pod }), err
+}
 
 func (s session) list(ctx context.Context, selector string) ([]metadata, error) {
 	address := s.pods + "?labelSelector=" + url.QueryEscape(selector)

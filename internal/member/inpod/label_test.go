@@ -106,6 +106,16 @@ func TestSet_GivesUpAtTheTimeout(t *testing.T) {
 	require.ErrorContains(t, err, "label patroni-2 as primary")
 }
 
+func TestCheckUnrivalled(t *testing.T) {
+	a := &api{labels: map[string]string{"patroni-1": "primary", "patroni-2": "replica"}}
+	k, first := serve(t, a), Label{"postgres", "patroni-1", "primary", "primary"}
+	require.NoError(t, k.CheckUnrivalled(t.Context(), first))
+	require.EqualError(t, k.CheckUnrivalled(t.Context(), Label{"postgres", "patroni-2", "primary", "primary"}),
+		"patroni-1 is labelled as the primary")
+	a.fail = 1
+	require.ErrorContains(t, k.CheckUnrivalled(t.Context(), first), "503")
+}
+
 func TestCount(t *testing.T) {
 	a := &api{
 		labels: map[string]string{"redis-1": "", "redis-2": "", "redis-3": ""}, ending: map[string]bool{"redis-2": true},

@@ -152,11 +152,14 @@ func (m *member) views(ctx context.Context) replication.Views {
 
 // label sets the role label of a pod. It gives up soon, because a late attempt would write an outdated role.
 func (m *member) label(ctx context.Context, host, role string) {
-	pod, _, _ := strings.Cut(host, ".")
-	label := inpod.Label{Component: naming.Redis, Pod: pod, Role: role, Leading: naming.RoleMaster}
-	if err := m.labels.Set(ctx, label, 20*time.Second); err != nil {
+	if err := m.labels.Set(ctx, roleLabel(host, role), 20*time.Second); err != nil {
 		m.logf("%v", err)
 	}
+}
+
+func roleLabel(host, role string) inpod.Label {
+	pod, _, _ := strings.Cut(host, ".")
+	return inpod.Label{Component: naming.Redis, Pod: pod, Role: role, Leading: naming.RoleMaster}
 }
 
 // firstMember is the master if no member knows one.

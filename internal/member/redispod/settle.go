@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"strconv"
+	"sync"
 	"time"
 
 	"github.com/paws360/pawskind/internal/member/redispod/replication"
@@ -14,6 +15,7 @@ import (
 func (m *member) settle(ctx context.Context, minReplicas int) {
 	local := m.server(loopback)
 	role := naming.RoleMaster
+	var explain sync.Once
 	for start := time.Now(); ; time.Sleep(200 * time.Millisecond) {
 		status, err := replication.FetchStatus(ctx, local)
 		if err != nil {
@@ -29,6 +31,13 @@ func (m *member) settle(ctx context.Context, minReplicas int) {
 		verdict := facts.Judge()
 		if verdict == replication.Accept {
 			break
+		}
+		if verdict == replication.AcceptUnlessReplaced {
+			err := m.labels.CheckUnrivalled(ctx, roleLabel(m.pod.Host(), naming.RoleMaster))
+			if err == nil {
+				break
+			}
+			explain.Do(func() { m.logf("waits, because no majority of the Sentinels answers: %v", err) })
 		}
 		if verdict == replication.Follow && m.follow(ctx, facts.Views.Master()) {
 			role = naming.RoleReplica

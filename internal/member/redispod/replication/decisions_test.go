@@ -84,7 +84,8 @@ func TestReturningMaster(t *testing.T) {
 		"one that knows a newer master counts": {3, []View{healthy, healthy, view(two, 5, "master")}, time.Minute, Follow},
 		"one that knows an older one does not": {3, []View{healthy, healthy, view(two, 3, "master")}, 0, Wait},
 		"no Sentinel exists":                   {0, nil, 0, Wait},
-		"too few Sentinels to elect another":   {1, []View{late}, 10 * time.Second, Accept},
+		"too few Sentinels to elect another":   {1, []View{late}, 10 * time.Second, AcceptUnlessReplaced},
+		"it is cut off from all Sentinels":     {3, nil, 10 * time.Second, AcceptUnlessReplaced},
 		"a majority that does not confirm it":  {2, []View{late, late}, time.Hour, Wait},
 	}
 	for name, c := range cases {

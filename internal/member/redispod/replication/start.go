@@ -76,6 +76,9 @@ const (
 	Wait Verdict = "Wait"
 	// Accept: this server is the master.
 	Accept Verdict = "Accept"
+	// AcceptUnlessReplaced: no majority of the Sentinels answers. Either too few run to elect another master, or they have
+	// elected one and this server is cut off from them.
+	AcceptUnlessReplaced Verdict = "AcceptUnlessReplaced"
 	// Follow: Views.Master is the master.
 	Follow Verdict = "Follow"
 )
@@ -85,7 +88,7 @@ const confirmTimeout = 10 * time.Second
 
 // Judge returns whether the master may accept writes. Either every Sentinel considers it a healthy master, so none can
 // be electing another. Or one has a newer configuration, and the server follows that. After ten seconds a majority is
-// enough, or the lack of a majority that could elect another master.
+// enough.
 func (r Returning) Judge() Verdict {
 	named, confirmed := r.Views.Master(), r.Views.confirming(r.Host, r.DownAfter)
 	switch {
@@ -93,8 +96,10 @@ func (r Returning) Judge() Verdict {
 		return Follow
 	case r.Views.Asked > 0 && confirmed == r.Views.Asked:
 		return Accept
-	case r.Waited >= confirmTimeout && (confirmed*2 > r.Sentinels || len(r.Views.Answers)*2 <= r.Sentinels):
+	case r.Waited >= confirmTimeout && confirmed*2 > r.Sentinels:
 		return Accept
+	case r.Waited >= confirmTimeout && len(r.Views.Answers)*2 <= r.Sentinels:
+		return AcceptUnlessReplaced
 	}
 	return Wait
 }
