@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -31,7 +32,7 @@ func (r *Reconciler) repairRoles(ctx context.Context, s *scope) (result, error) 
 		for i := range list {
 			pod := &list[i]
 			since := r.roles.since(pod, r.now())
-			role, known := wanted[pod.Name]
+			role, known := roleOf(pod, wanted)
 			if !known || pod.Labels[naming.LabelRole] == role {
 				continue
 			}
@@ -51,6 +52,16 @@ func (r *Reconciler) repairRoles(ctx context.Context, s *scope) (result, error) 
 	}
 	r.Watcher.ProbeNow(client.ObjectKeyFromObject(s.env))
 	return again(time.Second), nil
+}
+
+// roleOf returns the role label that a pod should have. One that did not answer loses the leading role to a member that
+// did: it can be ready nevertheless, and would get half of the clients.
+func roleOf(pod *corev1.Pod, wanted map[string]string) (role string, known bool) {
+	if role, known = wanted[pod.Name]; known {
+		return role, true
+	}
+	has := pod.Labels[naming.LabelRole]
+	return naming.RoleReplica, naming.Leads(has) && slices.Contains(slices.Collect(maps.Values(wanted)), has)
 }
 
 // roleMemory remembers since when each pod has its current role label. An older probe does not disprove

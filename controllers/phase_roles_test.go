@@ -40,6 +40,23 @@ func TestWantedRoles(t *testing.T) {
 	}))
 }
 
+func TestRoleOf_AMemberThatDidNotAnswer(t *testing.T) {
+	for name, c := range map[string]struct {
+		label   string
+		wanted  map[string]string
+		demoted bool
+	}{
+		"a replaced master":              {"master", map[string]string{"redis-2": "master"}, true},
+		"a replaced primary":             {"primary", map[string]string{"patroni-2": "primary"}, true},
+		"a master without a successor":   {"master", map[string]string{"redis-2": "replica", "patroni-2": "primary"}, false},
+		"a pod that has got no role yet": {"", map[string]string{"redis-2": "master"}, false},
+	} {
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "silent", Labels: map[string]string{naming.LabelRole: c.label}}}
+		role, known := roleOf(pod, c.wanted)
+		require.Equal(t, c.demoted, known && role == naming.RoleReplica, name)
+	}
+}
+
 // The successor of a killed leader was once labelled primary, because the probe had reached the old pod.
 func TestRanAt(t *testing.T) {
 	start := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)

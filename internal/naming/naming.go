@@ -50,6 +50,9 @@ const (
 	RoleMaster  = "master"
 )
 
+// Leads reports whether a role is that of the member which takes the writes.
+func Leads(role string) bool { return role == RolePrimary || role == RoleMaster }
+
 // Services. patroni is headless and gives the PostgreSQL pods their DNS names; the others select pods by role.
 const (
 	ServicePatroni        = "patroni"

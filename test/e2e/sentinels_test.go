@@ -3,11 +3,13 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -88,4 +90,47 @@ func TestStrayRedisReplica_FollowsMasterAgain(t *testing.T) {
 	eventually(t, time.Minute, "it follows the master",
 		func() bool { return strings.HasPrefix(follows(replicas[0]), master+".") })
 	healthy(t, time.Minute)
+}
+
+// A master that starts again and reaches no Sentinel cannot learn from them that it was replaced.
+func TestReplacedRedisMaster_GetsNoClientsWithoutSentinels(t *testing.T) {
+	slow(t)
+	in(t, alone)
+	old := statusField(t, "redisMaster")
+	target := strings.Replace(old, "-", "/", 1)
+	ok(t, "chaos", "partition", target, "--yes")
+	defer pawskind(t, "chaos", "restore")
+	var successor string
+	eventually(t, time.Minute, "another master", func() bool {
+		successor = statusField(t, "redisMaster")
+		return successor != "" && successor != old
+	})
+	labelled := func() string {
+		return kubectl(t, "-n", "paws360", "get", "pods", "-l", "paws360.io/role=master", "-o",
+			"jsonpath={.items[*].metadata.name}")
+	}
+
+	// The label is back, as if no Sentinel had been able to remove it.
+	kubectl(t, "-n", "paws360", "label", "--overwrite", "pod", old, "paws360.io/role=master")
+	assert.True(t, becomes(t, 30*time.Second, func() bool { return labelled() == successor }),
+		"the operator takes the label from a member that does not answer")
+
+	onNode(t, "pkill", "-STOP", "redis-sentinel")
+	resume := func() { onNode(t, "pkill", "-CONT", "redis-sentinel") }
+	defer resume()
+	ok(t, "chaos", "restore")
+	ok(t, "chaos", "crash", target, "--yes")
+	logged := func(pattern string) func() bool {
+		return func() bool {
+			log, _ := tryKubectl(t, "-n", "paws360", "logs", old)
+			return regexp.MustCompile(`(?s)until the Sentinels agree.*` + pattern).MatchString(log)
+		}
+	}
+	eventually(t, 2*time.Minute, "it has waited for the Sentinels", logged("(settled as|no majority)"))
+	require.False(t, logged("settled as master")())
+	require.Equal(t, successor, labelled())
+
+	resume()
+	eventually(t, time.Minute, "it follows its successor", logged("settled as replica"))
+	healthy(t, 2*time.Minute)
 }
