@@ -157,7 +157,7 @@ func (s *Stage) Look(ctx context.Context) (scene runner.Scene, err error) {
 		if isDatabase && pod.Status.Phase == corev1.PodRunning {
 			scene.Pods = append(scene.Pods, runner.Pod{
 				UID: string(pod.UID), IP: pod.Status.PodIP, Database: appOf(pod), Leads: pod.Name == leader,
-				Ready: pods.IsReady(&pod),
+				Ready: pods.IsReady(&pod), Target: naming.Leads(pod.Labels[naming.LabelRole]) && pod.DeletionTimestamp == nil,
 			})
 		}
 	}

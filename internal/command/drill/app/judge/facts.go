@@ -70,6 +70,8 @@ type Sample struct {
 	Uses     map[User]Use
 	// Processes are by pod or container.
 	Processes map[string]Process
+	// Targets names the servers to which the address of each database leads.
+	Targets map[string]string
 }
 
 // HasStatement reports whether a database owes some apps the answer to a statement, and none of them is logging in.

@@ -1,10 +1,12 @@
 package judge
 
 import (
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
+	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 )
 
@@ -56,6 +58,14 @@ func Judge(b *Baseline, r *Record) Outcome {
 		t.void(r.Apps[0], "it did not send "+r.Case.Write+" again", false)
 		return t.Outcome
 	}
+	if database := t.unsteady(); database != "" {
+		for _, app := range r.Apps {
+			t.void(app, plan.Product(database)+" changed its leader unasked; see pawskind logs", true)
+		}
+		// Another real failover could take the jobs of other groups with it.
+		t.Broken, t.Again = r.Apps, choose(r.Case.Kind.Real(), nil, r.Apps)
+		return t.Outcome
+	}
 	t.judgeRecovery()
 	if !r.Searched.IsZero() {
 		t.judgeMarks()
@@ -63,6 +73,21 @@ func Judge(b *Baseline, r *Record) Outcome {
 	t.judgeCommits()
 	t.Broken = distinct(t.Broken)
 	return t.Outcome
+}
+
+// unsteady returns a database whose address has led to other servers, although the case did not ask for that. The apps
+// have then met a fault whose end is unknown.
+func (t *trial) unsteady() string {
+	for _, database := range slices.Sorted(maps.Keys(last(t.After).Targets)) {
+		samples := slices.Concat([]Sample{last(t.Before)}, t.During, t.After)
+		if t.Case.Kind.Real() && database == t.Case.Database {
+			samples = samples[len(t.During):]
+		}
+		if slices.ContainsFunc(samples, func(s Sample) bool { return s.Targets[database] != samples[0].Targets[database] }) {
+			return database
+		}
+	}
+	return ""
 }
 
 func (t *trial) user(app string) User { return User{app, t.Case.Database} }

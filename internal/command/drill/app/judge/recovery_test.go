@@ -120,6 +120,41 @@ func TestJudge_BlamesOnlyTheAppThatHasNotRecovered(t *testing.T) {
 	}
 }
 
+func TestJudge_BlamesNoAppForALeaderThatChangesUnasked(t *testing.T) {
+	const blamed, excused = "api not-recovered no-reconnect; worker void", "api void; worker void"
+	for name, c := range map[string]struct {
+		kind     plan.Kind
+		database string
+		// The targets of the database are "a" before the fault, then these.
+		back, end string
+		want      string
+		again     bool
+	}{
+		"a steady leader":                   {plan.Reset, "postgres", "a", "a", blamed, false},
+		"the failover of the case":          {plan.Kill, "postgres", "b", "b", blamed, false},
+		"the killed leader gets clients":    {plan.Kill, "postgres", "b", "a b", excused, false},
+		"a failover during another fault":   {plan.Reset, "postgres", "b", "b", excused, true},
+		"a failover of the other database":  {plan.Kill, "redis", "b", "b", excused, false},
+		"no leader after the fault is over": {plan.Reset, "postgres", "a", "", excused, true},
+	} {
+		b := apiWithWorker()
+		r := recordOf(b, plan.Case{Kind: c.kind, Database: "postgres"}, normal, uses{worker: waitingForJobs}, times(60, 503))
+		lead := func(samples []Sample, targets string) {
+			for i := range samples {
+				samples[i].Targets = map[string]string{c.database: targets}
+			}
+		}
+		lead(r.Before, "a")
+		lead(r.During, c.back)
+		lead(r.After, c.back)
+		lead(r.After[len(r.After)/2:], c.end)
+		outcome := Judge(b, r)
+		require.Equal(t, c.want, verdicts(outcome), name)
+		require.Equal(t, c.again, len(outcome.Again) > 0, name)
+		require.Equal(t, c.want == excused, outcome.Trials["api"].Suspect, name)
+	}
+}
+
 func TestJudge_PassesAStallOnlyAfterAWaitForTheLock(t *testing.T) {
 	b := apiWithWorker()
 	r := recordOf(b, plan.Case{Kind: plan.Stall, Database: "postgres"}, normal, normal, times(60, 201))

@@ -215,7 +215,8 @@ func (r *Run) failOver(ctx context.Context, c plan.Case, pace time.Duration) (er
 	}
 	r.progress.Show(-1, "Waiting for a new leader of %s", plan.Product(c.Database))
 	for deadline := time.Now().Add(electionTimeout); err == nil; _, err = r.observer.watch(ctx, pollInterval) {
-		if scene, _ = r.observer.present(); !slices.Contains([]string{old, ""}, scene.leader(c.Database).UID) {
+		scene, _ = r.observer.present()
+		if now := scene.leader(c.Database).UID; now != old && now != "" && scene.targets(c.Database) == now {
 			r.observer.locks.disconnect()
 			r.searcher.servers.disconnect()
 			return nil

@@ -76,6 +76,10 @@ func (o *observer) sample(ctx context.Context) (int, error) {
 		return 0, err
 	}
 	s := judge.Sample{At: time.Now(), Uses: map[judge.User]judge.Use{}, Processes: scene.Processes}
+	s.Targets = map[string]string{}
+	for _, database := range o.databases {
+		s.Targets[database] = scene.targets(database)
+	}
 	answer, err := o.stage.Order(tap.Order{Action: tap.Read})
 	if err == nil {
 		err = o.readSockets(answer.Facts)

@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -96,6 +97,8 @@ type Pod struct {
 	UID, IP       string
 	App, Database string
 	Leads, Ready  bool
+	// Target is set if the address of the database leads to it.
+	Target bool
 }
 
 func (s Scene) pods(test func(Pod) bool) []Pod {
@@ -104,6 +107,16 @@ func (s Scene) pods(test func(Pod) bool) []Pod {
 
 func (s Scene) leader(database string) Pod {
 	return append(s.pods(func(p Pod) bool { return p.Database == database && p.Leads }), Pod{})[0]
+}
+
+// targets lists the members to which the address of a database leads.
+func (s Scene) targets(database string) string {
+	var uids []string
+	for _, pod := range s.pods(func(p Pod) bool { return p.Database == database && p.Target }) {
+		uids = append(uids, pod.UID)
+	}
+	slices.Sort(uids)
+	return strings.Join(uids, " ")
 }
 
 func (s Scene) replicas(database string) []Pod {
