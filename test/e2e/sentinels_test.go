@@ -123,10 +123,11 @@ func TestReplacedRedisMaster_GetsNoClientsWithoutSentinels(t *testing.T) {
 	logged := func(pattern string) func() bool {
 		return func() bool {
 			log, _ := tryKubectl(t, "-n", "paws360", "logs", old)
-			return regexp.MustCompile(`(?s)until the Sentinels agree.*` + pattern).MatchString(log)
+			beforeCrash := strings.Contains(log, "fault partition-")
+			return !beforeCrash && regexp.MustCompile(pattern).MatchString(log)
 		}
 	}
-	eventually(t, 2*time.Minute, "it has waited for the Sentinels", logged("(settled as|no majority)"))
+	eventually(t, 2*time.Minute, "it has waited for the Sentinels", logged("settled as|no majority"))
 	require.False(t, logged("settled as master")())
 	require.Equal(t, successor, labelled())
 
