@@ -1,11 +1,8 @@
 package defects
 
 import (
-	"cmp"
 	"context"
 	"net/http"
-	"os"
-	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -63,9 +60,7 @@ func (p *project) injectsEachKind(t *testing.T) {
 	})
 	require.Contains(t, p.orders(t), id)
 	hosts := func() string {
-		out, err := exec.Command(cmp.Or(os.Getenv("PAWSKIND_PROVIDER"), "docker"), "exec", "pawskind-defects-control-plane",
-			"kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "-n", "paws360", "exec", "deployment/app", "--",
-			"getent", "hosts", "db").Output()
+		out, err := kubectl("exec", "deployment/app", "--", "getent", "hosts", "db").Output()
 		require.NoError(t, err)
 		return strings.Fields(string(out))[0]
 	}

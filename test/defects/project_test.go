@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -47,6 +48,16 @@ func runs(t *testing.T) int {
 type project struct {
 	folder string
 	env    []string
+	// onProgress, if set, gets what a drill prints while it runs.
+	onProgress func(text string)
+}
+
+// Write implements io.Writer for the progress of a drill.
+func (p *project) Write(text []byte) (int, error) {
+	if p.onProgress != nil {
+		p.onProgress(string(text))
+	}
+	return len(text), nil
 }
 
 // newProject copies a folder, unless that is empty. The copy always has the same path: pawskind refuses a cluster of
@@ -84,6 +95,12 @@ func (p *project) command(args ...string) *exec.Cmd {
 	return c
 }
 
+func kubectl(args ...string) *exec.Cmd {
+	return exec.Command(cmp.Or(os.Getenv("PAWSKIND_PROVIDER"), "docker"), slices.Concat([]string{
+		"exec", "pawskind-defects-control-plane", "kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "-n", "paws360",
+	}, args)...)
+}
+
 func (p *project) run(t *testing.T, status int, args ...string) string {
 	t.Helper()
 	var stderr bytes.Buffer
@@ -100,7 +117,7 @@ func (p *project) drill(t *testing.T, flags ...string) (found *result.Result) {
 	t.Helper()
 	var text bytes.Buffer
 	c := p.command(append([]string{"drill", "app", "-o", "json"}, flags...)...)
-	c.Stderr = t.Output()
+	c.Stderr = io.MultiWriter(t.Output(), p)
 	out, _ := c.Output()
 	require.NoError(t, json.Unmarshal(out, &found), "%s", out)
 	require.NotEmpty(t, found.Apps, "%s", out)

@@ -65,6 +65,24 @@ func TestDrillApp_BlamesNoCorrectApp(t *testing.T) {
 	}
 }
 
+func TestDrillApp_JudgesNoAppAfterAFailoverThatItDidNotAskFor(t *testing.T) {
+	slow(t)
+	app, err := rig.ReadApp("outbox", "testdata/neighbours/outbox")
+	require.NoError(t, err)
+	p := newProject(t, "")
+	p.startAll(t, []rig.App{app})
+	p.onProgress = func(text string) {
+		if strings.Contains(text, "Waiting for a new leader of PostgreSQL") {
+			p.onProgress = nil
+			assert.NoError(t, kubectl("delete", "pod", "--wait=false", "-l", "paws360.io/role=master").Run())
+		}
+	}
+	found := p.drill(t, "--requests", "orders.http", "--keep-data", "--kind", "kill", "--database", "postgres")
+	require.Equal(t, result.Void, found.Verdict)
+	require.Empty(t, findingsOf(found.Apps...))
+	require.Contains(t, found.App(app.Name).Trials[0].Reason, "Redis changed its leader unasked")
+}
+
 // These are the entries of advice whose cause only a cluster shows. The others are in TestAdvice_CuresAndDoesNoHarm.
 func TestDrillApp_AdviceCuresWhatARealFailoverShows(t *testing.T) {
 	slow(t)
