@@ -51,8 +51,8 @@ func TestRoleOf_AMemberThatDidNotAnswer(t *testing.T) {
 		"a master without a successor":   {"master", map[string]string{"redis-2": "replica", "patroni-2": "primary"}, false},
 		"a pod that has got no role yet": {"", map[string]string{"redis-2": "master"}, false},
 	} {
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "silent", Labels: map[string]string{naming.LabelRole: c.label}}}
-		role, known := roleOf(pod, c.wanted)
+		pod := metav1.ObjectMeta{Name: "silent", Labels: map[string]string{naming.LabelRole: c.label}}
+		role, known := roleOf(&corev1.Pod{ObjectMeta: pod}, c.wanted)
 		require.Equal(t, c.demoted, known && role == naming.RoleReplica, name)
 	}
 }
