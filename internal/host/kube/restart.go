@@ -62,8 +62,7 @@ func (c *Client) replaceAll(ctx context.Context, members []corev1.Pod, p *progre
 // way there is only one failover.
 func leadersLast(members []corev1.Pod) {
 	leads := func(p corev1.Pod) int {
-		switch p.Labels[naming.LabelRole] {
-		case naming.RolePrimary, naming.RoleMaster:
+		if naming.Leads(p.Labels[naming.LabelRole]) {
 			return 1
 		}
 		return 0
