@@ -92,6 +92,25 @@ func (t *trial) leaksTransaction(app string) bool {
 	})
 }
 
+// abandonsTransaction reports whether the long transaction of an app stays open, or the app closes its connection. One
+// that is only slow, as on a busy machine, ends on its session.
+func (t *trial) abandonsTransaction(app string) bool {
+	long, u := t.symptoms[app], t.user(app)
+	if long == nil || long.cause != result.OpenTransaction {
+		return false
+	}
+	same := func(c tap.Connection) bool { return c.Client == long.session.Client && c.Port == long.session.Port }
+	for i, sample := range slices.Backward(t.After) {
+		if slices.ContainsFunc(sample.Uses[u].Cuts, func(cut tap.Cut) bool { return same(cut.Connection) }) {
+			return false
+		}
+		if s, found := find(sample.Uses[u].Sessions, func(s Session) bool { return same(s.Connection) }); found {
+			return s.Transaction == long.session.Transaction && (i < len(t.After)-1 || t.leaksTransaction(app))
+		}
+	}
+	return false
+}
+
 // idleRead matches the blocking reads that Bull and BullMQ send only when a queue is empty, with the queue's prefix.
 var idleRead = regexp.MustCompile(`^(?:BZPOPMIN|BRPOPLPUSH) (\S+:)(?:marker|wait)\b`)
 

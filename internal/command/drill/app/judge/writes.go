@@ -228,8 +228,8 @@ func (t *trial) whyLost(cause result.Cause, w Write, answer requests.Answer) (re
 	errors, usual := Sum(slices.Concat(t.During, t.After), w.User).Errors, t.Habits[w.User].Errors
 	warned := func(code string) bool { return errors[code].Count > 0 && usual[code].Count == 0 }
 	name := cmp.Or(w.Name, "the write")
-	switch s := t.symptoms[w.App]; {
-	case warned(tap.NestedBegin) || s != nil && s.cause == result.OpenTransaction:
+	switch {
+	case warned(tap.NestedBegin) || t.abandonsTransaction(w.App):
 		return result.OpenTransaction, whyOpen
 	case warned(tap.CommitOfNothing):
 		return result.SplitTransaction, "its transaction ended with its connection, and it sent the COMMIT on a new one"

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
@@ -306,5 +307,27 @@ func TestLearnCommits_DropsTheTimeOfTheLastVisit(t *testing.T) {
 		b := baselineOf(all, nil)
 		b.LearnCommits(&b.Chains[0], alone(all))
 		require.Len(t, b.Chains[0].Commits, judged, statement)
+	}
+}
+
+func TestJudge_PutsALossDownToAnOpenTransactionOnlyIfThatNeverCommits(t *testing.T) {
+	idle, closed := busy(order.Name), busy(order.Name).with(func(u *Use) { u.Sessions[0].Port++ })
+	open := idle.with(func(u *Use) { u.Sessions[0].Transaction = 7 })
+	cut := closed.with(func(u *Use) { u.Cuts = []tap.Cut{{Connection: open.Sessions[0].Connection}} })
+	for name, c := range map[string]struct {
+		first, then Use
+		want        string
+	}{
+		"a slow transaction":            {open, idle, "api lost ignored-error"},
+		"a slow one that the drill cut": {open, cut, "api lost ignored-error"},
+		"a slow one at the end":         {idle, open, "api lost ignored-error"},
+		"one that stays open":           {open, open, "api lost open-transaction"},
+		"one that its pool closes":      {open, closed, "api lost open-transaction"},
+	} {
+		b, r := twoTables.record(reset, 201, nil, nil)
+		for i := range r.After {
+			r.After[i].Uses = uses{api: choose(i < len(r.After)*2/3, c.first, c.then)}
+		}
+		assert.Equal(t, c.want, verdicts(Judge(b, r)), name)
 	}
 }
