@@ -42,6 +42,22 @@ func TestDrill_FindsAnErrorThatEndsOtherTransactions(t *testing.T) {
 	require.Contains(t, findingsOf(found.Apps...), "lost ignored-error")
 }
 
+// After its first error, each third payment of this app is slow. Those transactions are committed.
+func TestDrill_PutsNoLossDownToASlowTransaction(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	app, err := rig.ReadApp("knex-commit", "testdata/reports/knex-commit")
+	require.NoError(t, err)
+	app, err = app.Patched(`- const chargeCard = () => sleep(20); // stands for a call to a payment service
++ let slow = 0;
++ const chargeCard = () => sleep(slow > 0 && --slow % 3 === 0 ? 1800 : 20);
++ const print = console.error;
++ console.error = (...words) => ((slow = 40), print(...words));`)
+	require.NoError(t, err)
+	options := rig.Options{Kinds: []string{"reset"}, Database: "postgres", Libraries: withoutAdvice()}
+	require.Equal(t, []string{"lost ignored-error"}, findingsOf(rig.Start(t, app).Drill(t, options).Apps...))
+}
+
 // The apps without finds in their case.yaml are correct. They run beside the others.
 func TestDrillApp_BlamesNoCorrectApp(t *testing.T) {
 	slow(t)
