@@ -33,6 +33,9 @@ type Session struct {
 	Blocked bool
 }
 
+// is reports whether a session is that of a connection.
+func (s Session) is(c tap.Connection) bool { return s.Client == c.Client && s.Port == c.Port }
+
 // Use is what a user has done since the sample before, and its open connections.
 type Use struct {
 	tap.Activity

@@ -142,7 +142,7 @@ func (t *trial) withProcess(u User, c tap.Connection) Session {
 	var processes []string
 	for _, sample := range slices.Concat(t.Before, t.During, t.After) {
 		for _, s := range sample.Uses[u].Sessions {
-			if s.Process != "" && s.Client == c.Client && s.Port == c.Port {
+			if s.Process != "" && s.is(c) {
 				return Session{Connection: c, Process: s.Process}
 			} else if s.Process != "" && !slices.Contains(processes, s.Process) {
 				processes = append(processes, s.Process)

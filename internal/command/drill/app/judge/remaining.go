@@ -99,12 +99,11 @@ func (t *trial) abandonsTransaction(app string) bool {
 	if long == nil || long.cause != result.OpenTransaction {
 		return false
 	}
-	same := func(c tap.Connection) bool { return c.Client == long.session.Client && c.Port == long.session.Port }
 	for i, sample := range slices.Backward(t.After) {
-		if slices.ContainsFunc(sample.Uses[u].Cuts, func(cut tap.Cut) bool { return same(cut.Connection) }) {
+		if slices.ContainsFunc(sample.Uses[u].Cuts, func(cut tap.Cut) bool { return long.session.is(cut.Connection) }) {
 			return false
 		}
-		if s, found := find(sample.Uses[u].Sessions, func(s Session) bool { return same(s.Connection) }); found {
+		if s, found := find(sample.Uses[u].Sessions, func(s Session) bool { return long.session.is(s.Connection) }); found {
 			return s.Transaction == long.session.Transaction && (i < len(t.After)-1 || t.leaksTransaction(app))
 		}
 	}

@@ -158,7 +158,7 @@ func longTransaction(samples []Sample, u User) (Session, bool) {
 // hasTransaction reports whether the open transaction of a session was already open in an earlier use.
 func hasTransaction(earlier Use, s Session) bool {
 	return s.Transaction > 0 && slices.ContainsFunc(earlier.Sessions, func(was Session) bool {
-		return was.Port == s.Port && was.Client == s.Client && was.Transaction == s.Transaction
+		return was.is(s.Connection) && was.Transaction == s.Transaction
 	})
 }
 
