@@ -4,10 +4,11 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
+in_cluster=(./cmd/manager ./cmd/agent ./cmd/member ./cmd/toolbox ./cmd/pause)
+
 build() { # go build's flags...
   go build "$@" -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o bin/pawskind ./cmd/pawskind &&
-    GOOS=linux go build "$@" -buildvcs=false -ldflags "-s -w" -o bin/ ./cmd/manager ./cmd/agent ./cmd/member \
-      ./cmd/toolbox ./cmd/pause
+    GOOS=linux go build "$@" -buildvcs=false -ldflags "-s -w" -o bin/ "${in_cluster[@]}"
 }
 
 # Shows the progress. Reads the packages that Go starts to compile, one a line.
@@ -31,9 +32,7 @@ if [ -x bin/pawskind ]; then
   build
   exit
 fi
-total=$(go list -deps -f '{{if .Stale}}x{{end}}' ./cmd/pawskind ./cmd/manager ./cmd/agent ./cmd/member \
-  ./cmd/toolbox |
-  grep -c x || true)
+total=$(go list -deps -f '{{if .Stale}}x{{end}}' ./cmd/pawskind "${in_cluster[@]}" | grep -c x || true)
 if [ "$total" -lt 100 ]; then
   build
   exit
