@@ -195,6 +195,7 @@ func (r *Reconciler) runPhases(ctx context.Context, s *scope) error {
 // writeStatus writes the status that follows from what the phases found.
 func (r *Reconciler) writeStatus(ctx context.Context, s *scope, failed error) error {
 	before := s.env.DeepCopy()
+	s.snapshot = r.currentProbe(ctx, s)
 	setStatus(s, failed)
 	if r.Local { // only local clusters have agents
 		setPressure(s)
@@ -212,8 +213,9 @@ func (r *Reconciler) writeWorseStatus(ctx context.Context, s *scope) {
 		return
 	}
 	before := s.env.DeepCopy()
-	setMembers(s)
-	setReady(s)
+	current := &scope{env: s.env, result: result{snapshot: r.currentProbe(ctx, s)}}
+	setMembers(current)
+	setReady(current)
 	if meta.IsStatusConditionTrue(s.env.Status.Conditions, v1alpha1.ConditionReady) {
 		s.env.Status = before.Status
 		return

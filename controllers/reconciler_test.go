@@ -79,7 +79,7 @@ func TestWriteWorseStatus_ContinuesWhenTheStatusCannotBeWritten(t *testing.T) {
 			return c.SubResource(sub).Patch(ctx, o, p, opts...)
 		},
 	}).Build()
-	r := &Reconciler{Client: api, Recorder: events.NewFakeRecorder(99)}
+	r := &Reconciler{Client: api, Recorder: events.NewFakeRecorder(99), Watcher: observer.NewWatcher(nil)}
 	s := probedScope(env, &observer.Snapshot{Report: health.Report{Components: []health.Component{
 		{Name: naming.Etcd, Health: v1alpha1.Unhealthy, Reason: v1alpha1.ReasonQuorumLost},
 	}}})

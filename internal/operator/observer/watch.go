@@ -79,6 +79,19 @@ func (w *Watcher) Follow(ctx context.Context, env *v1alpha1.PawsEnvironment) *Sn
 	return l.latest
 }
 
+// Latest returns the latest snapshot of the environment, or nil if there is none.
+func (w *Watcher) Latest(key types.NamespacedName) *Snapshot {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	l, ok := w.loops[key]
+	if !ok {
+		return nil
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.latest
+}
+
 // ProbeNow probes the environment without delay.
 func (w *Watcher) ProbeNow(key types.NamespacedName) {
 	w.mu.Lock()
