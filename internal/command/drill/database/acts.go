@@ -159,11 +159,7 @@ func (r *Runner) awaitReconciled(ctx context.Context) error {
 		return settled(e) && meta.IsStatusConditionTrue(e.Status.Conditions, v1alpha1.ConditionReady)
 	})
 	if err != nil && env != nil {
-		c := meta.FindStatusCondition(env.Status.Conditions, v1alpha1.ConditionReconciling)
-		if c == nil {
-			c = &metav1.Condition{}
-		}
-		return fmt.Errorf("wait until the change is carried out: %s: %w", c.Message, err)
+		return fmt.Errorf("wait until the change is carried out: %s: %w", pending(env), err)
 	}
 	return err
 }

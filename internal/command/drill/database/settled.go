@@ -2,6 +2,7 @@ package database
 
 import (
 	"fmt"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -15,6 +16,17 @@ import (
 func settled(env *v1alpha1.PawsEnvironment) bool {
 	return env.Status.ObservedGeneration == env.Generation &&
 		!meta.IsStatusConditionTrue(env.Status.Conditions, v1alpha1.ConditionReconciling)
+}
+
+// pending says what the operator waits for, and why members are not healthy.
+func pending(env *v1alpha1.PawsEnvironment) string {
+	var messages []string
+	for _, kind := range []string{v1alpha1.ConditionReconciling, v1alpha1.ConditionDegraded} {
+		if meta.IsStatusConditionTrue(env.Status.Conditions, kind) {
+			messages = append(messages, meta.FindStatusCondition(env.Status.Conditions, kind).Message)
+		}
+	}
+	return strings.Join(messages, "; ")
 }
 
 // unsettled names a pod that is terminating, missing or not ready; "" if there is none. The health

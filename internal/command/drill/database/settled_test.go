@@ -50,3 +50,12 @@ func TestUnsettled_NamesMissingAndUnreadyPods(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) { require.Equal(t, c.why, unsettled(c.pods, spec)) })
 	}
 }
+
+// The scenario scale once failed for a member that found no room, and did not say so.
+func TestPending_SaysWhyAMemberDoesNotStart(t *testing.T) {
+	env := &v1alpha1.PawsEnvironment{Status: v1alpha1.PawsEnvironmentStatus{Conditions: []metav1.Condition{
+		{Type: v1alpha1.ConditionDegraded, Status: metav1.ConditionTrue, Message: "etcd-5: no node has enough free CPU"},
+		{Type: v1alpha1.ConditionReconciling, Status: metav1.ConditionTrue, Message: "etcd: waiting"},
+	}}}
+	require.Equal(t, "etcd: waiting; etcd-5: no node has enough free CPU", pending(env))
+}
