@@ -12,7 +12,31 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/naming"
 )
+
+// A node runs only pods whose requests fit. With 40m more for the agent, the scenario scale once found no room on the
+// smallest machine.
+func TestFiveMembersOfEachComponentFitOnTwoCPUs(t *testing.T) {
+	in(t, reads)
+	var list corev1.PodList
+	require.NoError(t, json.Unmarshal([]byte(kubectl(t, "get", "pods", "-A", "-o", "json")), &list))
+	// Two more members, and the new pod of an app beside its old one.
+	more := map[string]int64{"etcd": 2, "postgres": 2, "redis": 2, "sentinel": 2, "backend": 1}
+	var requested int64
+	for _, pod := range list.Items {
+		if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded {
+			continue
+		}
+		component := pod.Labels[naming.LabelComponent]
+		for _, c := range pod.Spec.Containers {
+			requested += c.Resources.Requests.Cpu().MilliValue() * (1 + more[component])
+		}
+		delete(more, component)
+	}
+	require.Empty(t, more)
+	require.LessOrEqual(t, requested, int64(2000))
+}
 
 // Pods without a CPU request get almost no CPU time when a failover uses all cores. Without one for
 // kube-proxy, Services switched to the new leader seconds late.

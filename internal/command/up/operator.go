@@ -3,6 +3,8 @@ package up
 import (
 	"context"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
@@ -25,6 +27,10 @@ func (s *Start) installOperator(ctx context.Context) error {
 // updateOperator updates the operator of an existing cluster.
 func (s *Start) updateOperator(ctx context.Context) error {
 	if err := s.client.UpdateNames(ctx); err != nil {
+		return err
+	}
+	// The user may have replaced the network.
+	if err := s.client.RequestNetworkCPU(ctx); err != nil && !apierrors.IsNotFound(err) {
 		return err
 	}
 	return s.applyOperator(ctx)

@@ -27,10 +27,10 @@ const cpuPatch = `{"spec":{"template":{"spec":{"containers":[{"name":%q,"resourc
 // cpuRequests are the CPU requests of the cluster's network. kubeadm sets none for kube-proxy,
 // which then gets almost no CPU time when a failover keeps all CPUs busy: Services were
 // updated seconds late. The request of kindnet is lowered in return, because it is idle once pods
-// have addresses, and five members of each component must fit on two CPUs.
+// have addresses. With these and the agent's, five members of each component must fit on two CPUs.
 var cpuRequests = []struct{ daemonSet, container, cpu string }{
 	{"kindnet", "kindnet-cni", "20m"},
-	{"kube-proxy", "kube-proxy", "100m"},
+	{"kube-proxy", "kube-proxy", "60m"},
 }
 
 // SetUpAddons configures CoreDNS, kindnet and kube-proxy, which kubeadm and kind create last. host
@@ -52,13 +52,16 @@ func (c *Client) SetUpAddons(ctx context.Context, nodes int, host string) error 
 	if err != nil {
 		return fmt.Errorf("set up the cluster's name servers: %w", err)
 	}
+	return retryUntilCreated(ctx, func() error { return c.RequestNetworkCPU(ctx) })
+}
+
+// RequestNetworkCPU sets the CPU requests of kindnet and kube-proxy. Their pods are replaced if they had others.
+func (c *Client) RequestNetworkCPU(ctx context.Context) error {
 	for _, share := range cpuRequests {
-		err := retryUntilCreated(ctx, func() error {
-			patch := fmt.Appendf(nil, cpuPatch, share.container, share.cpu)
-			_, err := apps.DaemonSets("kube-system").Patch(ctx, share.daemonSet, types.StrategicMergePatchType, patch, options)
-			return err
-		})
-		if err != nil {
+		patch := fmt.Appendf(nil, cpuPatch, share.container, share.cpu)
+		if _, err := c.Kube.AppsV1().DaemonSets("kube-system").Patch(
+			ctx, share.daemonSet, types.StrategicMergePatchType, patch, metav1.PatchOptions{FieldManager: FieldOwner},
+		); err != nil {
 			return fmt.Errorf("set up %s: %w", share.daemonSet, err)
 		}
 	}
