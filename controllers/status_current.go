@@ -48,7 +48,7 @@ func withLostPods(s observer.Snapshot, pods []corev1.Pod) *observer.Snapshot {
 	s.Report.Components = slices.Clone(s.Report.Components)
 	for i := range s.Report.Components {
 		c := &s.Report.Components[i]
-		if !slices.Contains([]string{naming.Etcd, naming.Postgres, naming.Redis, naming.Sentinel}, c.Name) {
+		if naming.Tier(c.Name) != naming.TierInfra {
 			continue
 		}
 		c.Members = slices.Clone(c.Members)
