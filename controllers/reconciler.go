@@ -96,6 +96,7 @@ type Reconciler struct {
 	roles        roleMemory
 	bootstraps   bootstrapMemory
 	parity       parityMemory
+	written      ownWrites
 	now          func() time.Time
 	// exit ends the program at a failpoint.
 	exit func(status int)
@@ -135,8 +136,8 @@ func phases() []phase {
 
 // Reconcile brings one environment one step closer to its spec.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	env := &v1alpha1.PawsEnvironment{}
-	if err := r.Get(ctx, request.NamespacedName, env); err != nil {
+	env, err := r.readEnvironment(ctx, request.NamespacedName)
+	if err != nil {
 		if apierrors.IsNotFound(err) {
 			r.forget(request.NamespacedName)
 			return ctrl.Result{}, nil
@@ -172,6 +173,7 @@ func (r *Reconciler) forget(key types.NamespacedName) {
 	r.addresses.Forget(key.Namespace)
 	r.bootstraps.waited(key, false, r.now())
 	r.parity.forget(key.Namespace)
+	r.written.forget(key)
 }
 
 // runPhases runs all phases and collects their results in the scope. A blocked error ends it early.
@@ -234,6 +236,7 @@ func (r *Reconciler) patchStatus(ctx context.Context, s *scope, before *v1alpha1
 	if err := r.Status().Patch(ctx, s.env, client.MergeFrom(before)); err != nil {
 		return client.IgnoreNotFound(fmt.Errorf("write the status: %w", err))
 	}
+	r.written.remember(s.env)
 	r.recordTransitions(before, s.env)
 	r.recordFaults(before, s.env)
 	eventlog.Members(before, s.env)
