@@ -29,8 +29,8 @@ const cpuPatch = `{"spec":{"template":{"spec":{"containers":[{"name":%q,"resourc
 // updated seconds late. The request of kindnet is lowered in return, because it is idle once pods
 // have addresses. With these and the agent's, five members of each component must fit on two CPUs.
 var cpuRequests = []struct{ daemonSet, container, cpu string }{
-	{"kindnet", "kindnet-cni", "20m"},
 	{"kube-proxy", "kube-proxy", "60m"},
+	{"kindnet", "kindnet-cni", "20m"}, // last, because the user may have removed it
 }
 
 // SetUpAddons configures CoreDNS, kindnet and kube-proxy, which kubeadm and kind create last. host
