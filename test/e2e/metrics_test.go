@@ -48,6 +48,7 @@ func TestMetrics_OfAllServices(t *testing.T) {
 		response, err := http.Get(fmt.Sprintf("http://127.0.0.1:%d/?q=%d", frontendPort, time.Now().UnixNano()))
 		require.NoError(t, err)
 		require.NoError(t, response.Body.Close())
+		ok(t, "etcdctl", "--", "put", "/app/metrics", "written") // on a quiet stack nobody writes to etcd
 		now := time.Now()
 		charts = slices.DeleteFunc(charts, func(chart metrics.Chart) bool {
 			lines, err := metrics.Read(t.Context(), get, chart,
@@ -61,6 +62,7 @@ func TestMetrics_OfAllServices(t *testing.T) {
 		})
 		return len(charts) == 0
 	})
+	ok(t, "etcdctl", "--", "del", "/app/metrics")
 
 	unread := func() []string {
 		names, err := metrics.Unread(t.Context(), get)
