@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -149,8 +150,10 @@ func TestEverySecretIsReplacedUnderClients(t *testing.T) {
 		require.NotEqual(t, before[key], after[key], key)
 	}
 	require.NoFileExists(t, filepath.Join(home, ".local/secrets.previous.env"))
+	// These read their secrets at the start. The collector of metrics runs if an earlier test has added it.
+	replaced := regexp.MustCompile(`^(backend|frontend|pawskind-metrics)-`)
 	for name, id := range podIDs(t) {
-		if !strings.HasPrefix(name, "backend") && !strings.HasPrefix(name, "frontend") {
+		if !replaced.MatchString(name) {
 			require.Equal(t, pods[name], id, "%s was not restarted", name)
 		}
 	}
