@@ -46,9 +46,10 @@ func trace(t *testing.T, id string) cli.FoundTrace {
 func TestTC034Tracing(t *testing.T) {
 	slow(t)
 	in(t, alone)
-	t.Cleanup(func() { ok(t, "up") })
-	changeConfig(t, "drill: /api/courses", `drill: /api/courses
+	restore := changeConfig(t, "drill: /api/courses", `drill: /api/courses
         env: {OTEL_SDK_DISABLED: "true", OTEL_EXPORTER_OTLP_ENDPOINT: "http://localhost:9"}`) // these must not count
+	defer ok(t, "up") // not in t.Cleanup: by then the test's context has ended, and no command starts
+	defer restore()
 	ok(t, "up")
 	ok(t, "trace", "on")
 	const id = "5f0c2b1e-7a34-4a53-9c1d-2f9f3a6b7c8d"
