@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/stack/etcd"
@@ -66,4 +67,14 @@ func TestBusy(t *testing.T) {
 	require.True(t, busy(env, Snapshot{Report: health.Report{Overall: v1alpha1.Degraded}}, time.Minute))
 	env.Spec.Chaos = []v1alpha1.FaultSpec{{Name: "cut"}}
 	require.True(t, busy(env, well, time.Minute))
+}
+
+func TestLatest_ReturnsTheProbeOfThatEnvironment(t *testing.T) {
+	key, probe := types.NamespacedName{Namespace: "shop", Name: "paws"}, &Snapshot{}
+	w := NewWatcher(nil)
+	w.loops[key] = &loop{cancel: func() {}, latest: probe}
+	require.Same(t, probe, w.Latest(key))
+	require.Nil(t, w.Latest(types.NamespacedName{Namespace: "blog", Name: "paws"}))
+	w.Forget(key)
+	require.Nil(t, w.Latest(key))
 }
