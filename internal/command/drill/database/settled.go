@@ -26,7 +26,14 @@ func pending(env *v1alpha1.PawsEnvironment) string {
 			messages = append(messages, meta.FindStatusCondition(env.Status.Conditions, kind).Message)
 		}
 	}
-	return strings.Join(messages, "; ")
+	if len(messages) > 0 {
+		return strings.Join(messages, "; ")
+	}
+	ready := meta.FindStatusCondition(env.Status.Conditions, v1alpha1.ConditionReady)
+	if ready == nil || !settled(env) {
+		return "the operator has not seen the change"
+	}
+	return ready.Message
 }
 
 // unsettled names a pod that is terminating, missing or not ready; "" if there is none. The health

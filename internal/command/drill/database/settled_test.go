@@ -59,3 +59,12 @@ func TestPending_SaysWhyAMemberDoesNotStart(t *testing.T) {
 	}}}
 	require.Equal(t, "etcd: waiting; etcd-5: no node has enough free CPU", pending(env))
 }
+
+func TestPending_GivesAReasonWhileTheOperatorIsIdle(t *testing.T) {
+	env := &v1alpha1.PawsEnvironment{Status: v1alpha1.PawsEnvironmentStatus{Conditions: []metav1.Condition{
+		{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: "the certificates have expired"},
+	}}}
+	require.Equal(t, "the certificates have expired", pending(env))
+	env.Generation++
+	require.Equal(t, "the operator has not seen the change", pending(env))
+}
