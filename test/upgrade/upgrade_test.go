@@ -25,7 +25,7 @@ var releases = []string{"928f591", "b9cb039", "9042965"}
 
 func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 	if os.Getenv("PAWSKIND_TEST_UPGRADE") == "" {
-		t.Skip("takes over an hour until the images of the releases are built: run make test-upgrade")
+		t.Skip("takes over an hour the first time: run make test-upgrade")
 	}
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
