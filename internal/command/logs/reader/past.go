@@ -13,13 +13,15 @@ import (
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/logs/search"
+	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
-// searchDelay is how long a line may take until VictoriaLogs has it. Newer lines are read from Kubernetes.
-const searchDelay = 15 * time.Second
+// overlap is the age up to which lines are always read from Kubernetes. VictoriaLogs can make the newest lines
+// searchable out of order.
+const overlap = 15 * time.Second
 
-// Past returns the messages up to now, sorted by time. If VictoriaLogs does not answer, it returns those that
-// Kubernetes still has, and notes it.
+// Past returns the messages up to now, sorted by time. Those that VictoriaLogs does not have yet come from Kubernetes.
+// If VictoriaLogs does not answer, it returns those that Kubernetes still has, and notes it.
 func (r *Reader) Past(ctx context.Context, note func(string, ...any)) ([]logs.Entry, error) {
 	if r.Tail == 0 {
 		return nil, nil
@@ -29,27 +31,71 @@ func (r *Reader) Past(ctx context.Context, note func(string, ...any)) ([]logs.En
 	if r.Since > 0 {
 		since = now.Add(-r.Since)
 	}
-	found, err := search.Client{Get: r.client.SearchLogs, Now: time.Now}.Search(ctx, r.filter, since, max(r.Tail, 0))
+	selected, selectErr := r.pods(ctx)
+	found, progress, err := r.search(ctx, selected, since)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
 	if r.Query != "" {
 		return found, searchProblem(err)
 	}
-	pods, selectErr := r.pods(ctx)
 	if selectErr != nil && len(found) == 0 { // an existing pod, or one that VictoriaLogs remembers
 		return nil, selectErr
 	}
 	if err != nil {
 		note("VictoriaLogs does not answer, so these are the lines that Kubernetes still has: %v", err)
-	} else if recent := now.Add(-searchDelay); since.Before(recent) {
-		since = recent
 	}
-	plain, err := r.plain(ctx, pods, since)
+	plain, err := r.plain(ctx, selected, func(pod *corev1.Pod) time.Time {
+		container := search.Container{Namespace: pod.Namespace, Pod: pod.Name, Name: pods.MainContainer(pod)}
+		return uncollectedSince(since, progress[container], now)
+	})
 	if err != nil {
 		return nil, err
 	}
 	return lastOf(merge(found, plain), r.Tail), nil
+}
+
+// search returns the matching messages of VictoriaLogs, and up to when it has the lines of the selected pods.
+func (r *Reader) search(
+	ctx context.Context, selected []corev1.Pod, since time.Time,
+) ([]logs.Entry, search.Progress, error) {
+	engine := search.Client{Get: r.client.SearchLogs, Now: time.Now}
+	var progress search.Progress
+	var err error
+	if r.Query == "" && len(selected) > 0 { // before the search, which then has at least these lines
+		oldest := slices.MinFunc(selected, func(a, b corev1.Pod) int {
+			return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
+		})
+		progress, err = engine.Progress(ctx, sourcesOf(r.filter), later(since, oldest.CreationTimestamp.Time))
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	found, err := engine.Search(ctx, r.filter, since, max(r.Tail, 0))
+	if err != nil {
+		return nil, nil, err
+	}
+	return found, progress, nil
+}
+
+// uncollectedSince returns from when a container's lines are read from Kubernetes. collected is the time of its newest
+// message in VictoriaLogs, or zero.
+func uncollectedSince(since, collected, now time.Time) time.Time {
+	if collected.IsZero() {
+		return since
+	}
+	from := collected.Add(time.Nanosecond)
+	if recent := now.Add(-overlap); from.After(recent) {
+		from = recent
+	}
+	return later(since, from)
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
 }
 
 func searchProblem(err error) error {
@@ -89,32 +135,40 @@ func lastOf(entries []logs.Entry, count int) []logs.Entry {
 	return entries[len(entries)-count:]
 }
 
-// plain returns the messages that Kubernetes has of these pods since a time.
-func (r *Reader) plain(ctx context.Context, pods []corev1.Pod, since time.Time) ([]logs.Entry, error) {
-	options := &corev1.PodLogOptions{Timestamps: true}
-	if !since.IsZero() {
-		options.SinceTime = &metav1.Time{Time: since}
-	}
-	if r.Tail >= 0 && r.Text+r.Level+r.Trace == "" {
-		lines := int64(r.Tail)
-		options.TailLines = &lines
-	}
-	collected := make([][]logs.Entry, len(pods))
+// plain returns the messages that Kubernetes has of these pods, each since its own time.
+func (r *Reader) plain(
+	ctx context.Context, selected []corev1.Pod, since func(*corev1.Pod) time.Time,
+) ([]logs.Entry, error) {
+	collected := make([][]logs.Entry, len(selected))
 	var group errgroup.Group
 	group.SetLimit(8)
-	for i := range pods {
-		group.Go(func() error {
-			var lines []logs.Line
-			err := readLines(ctx, r.client, &pods[i], options, func(l logs.Line) { lines = append(lines, l) })
-			records, _ := logs.Messages(lines)
-			for _, record := range records {
-				if entry := logEntry(&pods[i], record); !record.Time.Before(since) && r.match(entry) {
-					collected[i] = append(collected[i], entry)
-				}
-			}
+	for i := range selected {
+		group.Go(func() (err error) {
+			collected[i], err = r.plainOf(ctx, &selected[i], since(&selected[i]))
 			return err
 		})
 	}
 	err := group.Wait()
 	return slices.Concat(collected...), err
+}
+
+// plainOf returns the messages that Kubernetes has of a pod since a time.
+func (r *Reader) plainOf(ctx context.Context, pod *corev1.Pod, since time.Time) ([]logs.Entry, error) {
+	options := &corev1.PodLogOptions{Timestamps: true}
+	if !since.IsZero() {
+		options.SinceTime = &metav1.Time{Time: since}
+	}
+	if r.Tail >= 0 && r.Text+r.Level+r.Trace == "" {
+		options.TailLines = new(int64(r.Tail))
+	}
+	var lines []logs.Line
+	err := readLines(ctx, r.client, pod, options, func(l logs.Line) { lines = append(lines, l) })
+	records, _ := logs.Messages(lines)
+	var entries []logs.Entry
+	for _, record := range records {
+		if entry := logEntry(pod, record); !record.Time.Before(since) && r.match(entry) {
+			entries = append(entries, entry)
+		}
+	}
+	return entries, err
 }

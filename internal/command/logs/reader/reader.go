@@ -100,14 +100,18 @@ func (r *Reader) Connect(client *kube.Client) {
 	r.pods = func(ctx context.Context) ([]corev1.Pod, error) { return selectPods(ctx, client, r.filter) }
 }
 
+// sourcesOf returns the filter's sources, and the one whose events it wants.
+func sourcesOf(filter search.Filter) []search.Source {
+	if filter.Events.Operator == "" {
+		return filter.Sources
+	}
+	return append(slices.Clone(filter.Sources), search.Source{Namespace: filter.Events.Operator})
+}
+
 // selectPods returns the existing pods of the filter's sources, and those whose events it wants.
 func selectPods(ctx context.Context, client *kube.Client, filter search.Filter) ([]corev1.Pod, error) {
 	var pods []corev1.Pod
-	sources := filter.Sources
-	if filter.Events.Operator != "" {
-		sources = append(slices.Clone(sources), search.Source{Namespace: filter.Events.Operator})
-	}
-	for _, source := range sources {
+	for _, source := range sourcesOf(filter) {
 		names := source.Names
 		if len(names) == 0 {
 			names = []string{""}

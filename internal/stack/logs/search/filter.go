@@ -1,4 +1,4 @@
-// Package search finds records in VictoriaLogs, VictoriaLogs.
+// Package search finds records in VictoriaLogs.
 package search
 
 import (
