@@ -31,7 +31,11 @@ func (r *Reader) Past(ctx context.Context, note func(string, ...any)) ([]logs.En
 	if r.Since > 0 {
 		since = now.Add(-r.Since)
 	}
-	selected, selectErr := r.pods(ctx)
+	var selected []corev1.Pod
+	var selectErr error
+	if r.Query == "" { // only VictoriaLogs can answer a query
+		selected, selectErr = r.pods(ctx)
+	}
 	found, progress, err := r.search(ctx, selected, since)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
@@ -55,14 +59,15 @@ func (r *Reader) Past(ctx context.Context, note func(string, ...any)) ([]logs.En
 	return lastOf(merge(found, plain), r.Tail), nil
 }
 
-// search returns the matching messages of VictoriaLogs, and up to when it has the lines of the selected pods.
+// search returns the matching messages in VictoriaLogs, and its progress with the selected pods. It fetches the
+// progress first, so that the search covers at least that much.
 func (r *Reader) search(
 	ctx context.Context, selected []corev1.Pod, since time.Time,
 ) ([]logs.Entry, search.Progress, error) {
 	engine := search.Client{Get: r.client.SearchLogs, Now: time.Now}
 	var progress search.Progress
 	var err error
-	if r.Query == "" && len(selected) > 0 { // before the search, which then has at least these lines
+	if len(selected) > 0 {
 		oldest := slices.MinFunc(selected, func(a, b corev1.Pod) int {
 			return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
 		})
@@ -78,8 +83,8 @@ func (r *Reader) search(
 	return found, progress, nil
 }
 
-// uncollectedSince returns from when a container's lines are read from Kubernetes. collected is the time of its newest
-// message in VictoriaLogs, or zero.
+// uncollectedSince returns the time from which a container's lines are read from Kubernetes. collected is the time of
+// its newest message in VictoriaLogs, or zero.
 func uncollectedSince(since, collected, now time.Time) time.Time {
 	if collected.IsZero() {
 		return since

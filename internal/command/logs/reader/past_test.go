@@ -46,6 +46,9 @@ func lagging(t *testing.T, o Options, ages []time.Duration, collected int) *Read
 	})
 	api.HandleFunc("/api/v1/namespaces/paws/pods/redis-1/log", func(w http.ResponseWriter, r *http.Request) {
 		since, _ := time.Parse(time.RFC3339, r.FormValue("sinceTime"))
+		if collected > 0 && since.IsZero() {
+			t.Error("the whole log is read from Kubernetes, although VictoriaLogs has a part of it")
+		}
 		for line, age := range ages {
 			if !now.Add(-age).Before(since) {
 				_, _ = fmt.Fprintf(w, "%s line %d\n", at(line), line)
