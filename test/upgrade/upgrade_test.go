@@ -21,7 +21,7 @@ import (
 )
 
 // releases are the commits that users had.
-var releases = []string{"928f591", "b9cb039", "9042965"}
+var releases = []string{"928f591", "b9cb039", "9042965", "6bee3c8"}
 
 func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 	if os.Getenv("PAWSKIND_TEST_UPGRADE") == "" {
