@@ -1,9 +1,6 @@
 # Linters for all Go code. Each one finds mistakes or keeps the code readable.
 version: "2"
 
-run:
-  timeout: 15m
-
 linters:
   default: none
   enable:

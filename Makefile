@@ -13,6 +13,7 @@ export GOFLAGS := $(filter-out $(COMPILE),$(GOFLAGS)) $(COMPILE)
 TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod
 PAWSKIND := bin/pawskind
+RUNTESTS := bin/runtests
 FLAGS ?=
 
 ##@ Everyday
@@ -235,77 +236,89 @@ generate: ## Generate code and manifests from the API types
 	$(TOOL) kustomize build config/local > config/local.yaml
 
 .PHONY: verify-generated
-verify-generated: generate ## Fail if generated files are out of date
-	@git diff --exit-code -- api config || { echo "generated files differ: run 'make generate' and commit"; exit 1; }
+verify-generated: ## Fail if generated files are out of date
+	@sums() { find api config -type f -exec cksum {} + | sort -k 3; }; before=$$(sums); \
+	$(MAKE) --silent generate && diff <(echo "$$before") <(sums) || \
+	{ echo "generated files were out of date: commit the new ones"; exit 1; }
 
 ##@ Test
 
 .PHONY: test
-test: host build ## Run unit, API and end-to-end tests on a real cluster
+test: host build $(RUNTESTS) ## Run the linter, the unit tests, and the core of the end-to-end tests on a real cluster
 	@hack/test.sh
 
 .PHONY: test-unit
-test-unit: ## Run the unit tests
+test-unit: build ## Run the unit tests
 	@go test ./api/... ./cmd/... ./controllers/... ./hack/... ./internal/...
 
+.PHONY: test-slice
+test-slice: $(RUNTESTS) ## Run one slice of the slow tests, by its number in test/ledger.tsv: SLICE=3
+	@$(RUNTESTS) slice '$(SLICE)'
+
+.PHONY: test-all
+test-all: $(RUNTESTS) ## Run the slices that have not passed on this commit; it continues after an interruption
+	@$(RUNTESTS) all
+
+.PHONY: $(RUNTESTS)
+$(RUNTESTS):
+	@go build -buildvcs=false -o $@ ./hack/runtests
+
+# Each of these targets prepares the machine, and runs its slices of test/ledger.tsv.
+SLICES = $(RUNTESTS) target $@ $(FLAGS)
+
 .PHONY: test-faults
-test-faults: images node-image ## Run all end-to-end tests, also the slow ones: drills, failpoints, manual recoveries
+test-faults: images node-image $(RUNTESTS) ## Run the slow end-to-end tests: drills, failpoints, manual recoveries
 	@hack/host/tools.sh
-	@PAWSKIND_SCENARIOS=all go test -count=1 -timeout 180m -v ./test/e2e
+	@$(SLICES)
 
 .PHONY: test-defects
-test-defects: images node-image ## Run drill app on correct and broken apps, and try each of its fixes; RUNS=10 repeats verdicts
-	@PAWSKIND_TEST_DEFECTS=1 go test -count=1 -timeout 0 -parallel 4 -v ./test/defects $(FLAGS)
+test-defects: images node-image $(RUNTESTS) ## Run drill app on correct and broken apps, and try each of its fixes; RUNS=10 repeats verdicts
+	@$(SLICES)
+
+.PHONY: test-cgroup2
+test-cgroup2: host $(RUNTESTS) ## Inject each fault in a virtual machine with cgroup v2; needs root
+	@hack/host/tools.sh qemu
+	@PAWSKIND_GUEST_IMAGE=$$(go run ./hack/nodeimage -build) $(SLICES)
+
+.PHONY: test-podman
+test-podman: $(RUNTESTS) ## Run the core of the end-to-end tests, and the everyday commands, on Podman
+	@hack/host/tools.sh
+	@PAWSKIND_PROVIDER=podman $(MAKE) --no-print-directory images node-image
+	@PAWSKIND_PROVIDER=podman $(SLICES)
+
+.PHONY: test-modern
+test-modern: host build node-image $(RUNTESTS) ## Use the release archive on a user's machine: Docker 28, Podman 5, a registry, no root
+	@$(SLICES)
+
+.PHONY: test-leaks
+test-leaks: images node-image $(RUNTESTS) ## Run the tests that use every right, then check unused rights and leaked secrets
+	@$(SLICES)
+
+.PHONY: test-images
+test-images: host build $(RUNTESTS) ## Build apps in every language, and every image twice with the same result
+	@$(SLICES)
+
+.PHONY: test-upgrade
+test-upgrade: host build $(RUNTESTS) ## Start the stack of each release, update it under load, and read everything back
+	@$(SLICES)
+
+.PHONY: test-release
+test-release: images node-image $(RUNTESTS) ## Publish a release to a local registry; start a stack from it, and from go install
+	@hack/host/tools.sh
+	@$(SLICES)
+
+.PHONY: test-arm64
+test-arm64: host build $(RUNTESTS) ## Build the images for arm64 and start their servers, under emulation on other architectures
+	@hack/host/arm64.sh
+	@$(SLICES)
+
+.PHONY: test-cluster
+test-cluster: images node-image $(RUNTESTS) ## Install the chart on a cluster of three nodes, and let nodes leave under load
+	@$(SLICES)
 
 .PHONY: test-security
 test-security: $(PAWSKIND) ## Run the attack matrix against your running stack
 	@go test -count=1 -timeout 10m -v ./test/security
-
-.PHONY: test-cgroup2
-test-cgroup2: host ## Inject each fault in a virtual machine with cgroup v2; needs root and qemu-system-x86
-	@PAWSKIND_GUEST_IMAGE=$$(go run ./hack/nodeimage -build) CGO_ENABLED=0 go test -count=1 -timeout 30m -v ./test/cgroup2
-
-.PHONY: test-podman
-test-podman: ## Run the end-to-end tests on Podman
-	@PAWSKIND_PROVIDER=podman hack/host/setup.sh
-	@hack/host/tools.sh
-	@PAWSKIND_PROVIDER=podman $(MAKE) --no-print-directory build images node-image
-	@PAWSKIND_PROVIDER=podman bin/pawskind ci --job unit # the end-to-end tests run the rest of it
-	@PAWSKIND_PROVIDER=podman go test -count=1 -timeout 75m -v -short ./test/e2e
-
-.PHONY: test-modern
-test-modern: host build node-image ## Use the release archive on a user's machine: Docker 28, Podman 5, a registry, no root
-	@PAWSKIND_TEST_MODERN=1 go test -count=1 -timeout 75m -v ./test/modern $(FLAGS)
-
-.PHONY: test-leaks
-test-leaks: images node-image ## Run end-to-end tests, then check unused rights and leaked secrets
-	@hack/host/tools.sh
-	@PAWSKIND_E2E_JUDGED=1 go test -count=1 -timeout 60m -v -skip 'TC018|TC02[45]' ./test/e2e
-
-.PHONY: test-images
-test-images: host build ## Build apps in every language, and every image twice with the same result
-	@PAWSKIND_BUILD_ALL=1 go test -count=1 -timeout 60m -v -run BuildsImagesThatRun ./internal/host/images/build
-	@PAWSKIND_BUILD_TWICE=1 go test -count=1 -timeout 60m -v -run BuiltTwice ./test/supply
-
-.PHONY: test-upgrade
-test-upgrade: build ## Start the stack of each release, update it under load, and read everything back
-	@$(PAWSKIND) images build patroni-15 patroni-17
-	@SEEDS=10 go test -count=1 -timeout 30m -run GivesBackWhatWasSaved ./internal/command/backup
-	@PAWSKIND_TEST_UPGRADE=1 go test -count=1 -timeout 120m -v ./test/upgrade $(FLAGS)
-
-.PHONY: test-release
-test-release: images node-image ## Publish a release to a local registry; start a stack from it, and from go install
-	@hack/host/tools.sh
-	@PAWSKIND_TEST_RELEASE=1 go test -count=1 -timeout 60m -v ./test/release
-
-.PHONY: test-arm64
-test-arm64: host build ## Build the images for arm64 and start their servers, under emulation on other architectures
-	@hack/host/arm64.sh
-	@PAWSKIND_TEST_ARM64=1 go test -count=1 -timeout 60m -v -run RunOnARM64 ./test/release
-
-.PHONY: test-cluster
-test-cluster: images node-image ## Install the chart on a cluster of three nodes, and let nodes leave under load
-	@PAWSKIND_TEST_CLUSTER=1 go test -count=1 -timeout 40m -v ./test/cluster
 
 .PHONY: audit
 audit: $(PAWSKIND) ## Check dependencies and images for known vulnerabilities

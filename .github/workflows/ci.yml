@@ -48,7 +48,7 @@ jobs:
     env:
       PAWSKIND_CI_PATHS: >-
         ${{ matrix.part != 'pawskind' && format('test/apps/{0}/**', matrix.part) ||
-        'api/** charts/** cmd/** config/** controllers/** hack/** images/** internal/** go.mod go.sum Makefile README.md docs/** test/need/** test/podsecurity/** test/apps/*/Dockerfile pawskind.yaml .github/**' }}
+        'api/** charts/** cmd/** config/** controllers/** hack/** images/** internal/** go.mod go.sum Makefile README.md docs/** test/built/** test/need/** test/slice/** test/ledger.tsv test/podsecurity/** test/apps/*/Dockerfile pawskind.yaml .github/**' }}
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - if: matrix.part == 'pawskind'
@@ -76,6 +76,7 @@ jobs:
         if: matrix.part == 'pawskind'
         run: |
           mkdir -p reports
+          go build -buildvcs=false -ldflags "-s -w" -o bin/ ./cmd/member # tests start the images that contain it
           # Packages without tests would be built and linked each time, to count as 0 %.
           go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' \
             ./api/... ./cmd/... ./config/... ./controllers/... ./hack/... ./internal/... > "$RUNNER_TEMP/packages"

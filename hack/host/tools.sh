@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
 # Ensures that this machine has the tools for the tests and the project's pipeline: a JDK with
-# Maven, Node.js with npm, shellcheck and a browser. On Debian and Ubuntu, as root, the script
+# Maven, Node.js with npm, shellcheck, Ruby and a browser. On Debian and Ubuntu, as root, the script
 # installs the missing ones. On other systems it prints what to install.
+# Usage: tools.sh [qemu]
 set -euo pipefail
 
+readonly extra=${1:-}
 readonly cache="${XDG_CACHE_HOME:-$HOME/.cache}/pawskind"
 readonly oldest_node=20.9
 readonly oldest_java=21
@@ -33,6 +35,8 @@ missing() {
   has_node || echo nodejs npm
   has shellcheck || echo shellcheck
   has jq || echo jq
+  has ruby || echo ruby
+  [ "$extra" != qemu ] || has qemu-system-x86_64 || echo qemu-system-x86
   has_browser || echo chromium
 }
 

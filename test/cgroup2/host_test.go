@@ -17,13 +17,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
 func TestGuest(t *testing.T) {
+	slice.Of(t, "cgroup2")
 	image := os.Getenv("PAWSKIND_GUEST_IMAGE")
-	if image == "" {
-		t.Skip("boots a virtual machine: use make test-cgroup2")
-	}
+	require.NotEmpty(t, image, "make test-cgroup2 builds the image")
 	files := t.TempDir()
 	self, err := os.Executable()
 	require.NoError(t, err)

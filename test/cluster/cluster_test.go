@@ -21,6 +21,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 const (
@@ -31,10 +32,9 @@ const (
 
 // A drain never blocks, and a lost node with the leader loses no acknowledged write.
 func TestChart_ServesClientsWhileNodesLeave(t *testing.T) {
-	if os.Getenv("PAWSKIND_TEST_CLUSTER") == "" {
-		t.Skip("takes minutes: run make test-cluster")
-	}
+	slice.Of(t, "cluster")
 	k := create(t)
+	defer k.logAfterFailure(t)
 	k.apply(t, "config/samples/pawsenvironment.yaml")
 	k.awaitReady(t)
 	for _, component := range []string{"etcd", "postgres", "redis", "sentinel"} {
@@ -120,6 +120,20 @@ func (k other) command(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, k.engine.Kind, append([]string{
 		"exec", "--interactive", cluster.ControlPlane(name), "kubectl", "--kubeconfig=/etc/kubernetes/admin.conf",
 	}, args...)...)
+}
+
+// logAfterFailure logs the state of the cluster, which ends with the test.
+func (k other) logAfterFailure(t *testing.T) {
+	if !t.Failed() {
+		return
+	}
+	for _, words := range []string{
+		"get nodes,pods,endpointslices,pawsenv -A -o wide -L paws360.io/role",
+		"-n paws360 logs --tail=80 patroni-1", "-n paws360 logs --tail=80 patroni-2", "-n paws360 logs --tail=80 patroni-3",
+	} {
+		out, _ := k.command(t.Context(), strings.Fields(words)...).CombinedOutput() // a lost node does not answer
+		t.Logf("kubectl %s\n%s", words, out)
+	}
 }
 
 // run runs kubectl.

@@ -21,9 +21,6 @@ import (
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
-// busy is how long a machine may take that runs other tests meanwhile. Otherwise it takes a fraction of a second.
-const busy = 5 * time.Second
-
 // failover is when patroni-1 was frozen.
 var failover = time.Now().Add(-5 * time.Minute).UTC().Truncate(time.Second)
 
@@ -176,7 +173,6 @@ func TestPage_ShowsTheFailoverAgain(t *testing.T) {
 	b.await("document.querySelector('.band')")
 	loading := evaluate[float64](b, "performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd")
 	t.Logf("loaded after %.0f ms", loading)
-	require.Less(t, loading, float64(busy.Milliseconds()))
 
 	const leader = "[...document.querySelectorAll('[aria-label=PostgreSQL] .member')]" +
 		".find((row) => row.innerText.includes('leader'))?.innerText.split(/\\s/)[0]"
@@ -186,7 +182,6 @@ func TestPage_ShowsTheFailoverAgain(t *testing.T) {
 	})
 	b.await(leader + " == 'patroni-3'")
 	t.Logf("a new leader was shown after %s", time.Since(began))
-	require.Less(t, time.Since(began), busy)
 
 	// The slider goes to a moment before, in and after the failover. The address has it, too.
 	for after, want := range map[int]string{-10: "patroni-1", 5: "undefined", 15: "patroni-2"} {

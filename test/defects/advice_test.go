@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/advice"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/test/defects/rig"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // cure is an entry of advice with its library.
@@ -96,21 +97,16 @@ func (c cure) findings(t *testing.T, apps ...*result.App) (list []result.Finding
 	return list
 }
 
-// quickCures are those of make test, each with the kind that shows its cause.
-var quickCures = map[string]string{"node-postgres/no-timeout": "silence"}
-
 // The drill itself applies each entry to its app, and confirms it as it would confirm a URL for a user.
 func TestAdvice_CuresAndDoesNoHarm(t *testing.T) {
-	wanted(t)
+	series := slice.Series(t, "advice")
+	slice.Of(t, series...)
 	t.Parallel()
-	for _, c := range cures() {
+	list := slices.DeleteFunc(cures(), cure.needsCluster)
+	for i, c := range list {
 		options := rig.Options{Libraries: c.alone(), Limit: max(15*time.Second, 2*c.Timeout.Duration+5*time.Second)}
-		if kind, quick := quickCures[c.name()]; c.needsCluster() || testing.Short() && !quick {
-			continue
-		} else if testing.Short() {
-			options.Kinds = []string{kind}
-		}
 		t.Run(c.name(), func(t *testing.T) {
+			slice.Spread(t, series, i, len(list))
 			t.Parallel()
 			r := rig.Start(t, c.app(t))
 			r.ChangesCode = true
@@ -122,7 +118,7 @@ func TestAdvice_CuresAndDoesNoHarm(t *testing.T) {
 }
 
 func TestAdvice_IsRefusedIfItLosesWrites(t *testing.T) {
-	wanted(t)
+	slice.Of(t, slice.Core)
 	t.Parallel()
 	c := cures()[slices.IndexFunc(cures(), func(c cure) bool { return c.name() == "node-postgres/no-timeout" })]
 	c.Entry = advice.Entry{Cause: c.Cause, Tested: c.Tested, Parameters: "query_timeout=5000"}

@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/uuid"
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // post returns the status with which the app answers, or 0 if it does not within a second.
@@ -32,6 +34,7 @@ func answers(t *testing.T, path string, status int) {
 
 // injectsEachKind checks what the app sees of the faults of `pawskind chaos` that concern clients, and of their end.
 func (p *project) injectsEachKind(t *testing.T) {
+	slice.Of(t, "app-failovers")
 	p.start(t, "node", "readonly")
 	during := func(fault, target string, check func()) {
 		answers(t, "/visits", http.StatusCreated)

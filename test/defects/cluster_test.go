@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // start runs the seeded app of a language, with a defect or without one.
@@ -26,19 +27,17 @@ func (p *project) orders(t *testing.T) string {
 }
 
 func TestDrillApp_OnACluster(t *testing.T) {
-	wanted(t)
+	slice.Of(t, slice.Core, "app-failovers")
 	p := newProject(t, "testdata/seeded")
 	p.run(t, 0, "init")
 	p.start(t, "node", "")
 	t.Run("leaves nothing behind", p.leavesNothingBehind)
 	t.Run("survives real failovers", p.survivesRealFailovers)
 	t.Run("chaos", p.injectsEachKind)
-	if testing.Short() {
-		return
-	}
 	t.Run("liveness", p.findsDeepLiveness)
 	for _, language := range []string{"node", "java"} {
 		t.Run(language+"/fixed", func(t *testing.T) {
+			slice.Of(t, "app-failovers")
 			p.start(t, language, "")
 			found := p.drill(t, "--requests", "orders.http", "--keep-data")
 			require.Equal(t, result.Passed, found.Verdict)
@@ -50,6 +49,7 @@ func TestDrillApp_OnACluster(t *testing.T) {
 
 // survivesRealFailovers checks that the leaders change, and that the app is not blamed for what Redis loses.
 func (p *project) survivesRealFailovers(t *testing.T) {
+	slice.Of(t, slice.Core)
 	history := func() string {
 		return p.run(t, 0, "psql", "--", "-Atc", "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)")
 	}
@@ -67,6 +67,7 @@ func (p *project) survivesRealFailovers(t *testing.T) {
 
 // findsDeepLiveness tries a liveness probe that asks the database, and one that does not. That takes a long outage.
 func (p *project) findsDeepLiveness(t *testing.T) {
+	slice.Of(t, "app-failovers")
 	config, err := os.ReadFile(filepath.Join(p.folder, "pawskind.yaml"))
 	require.NoError(t, err)
 	p.write(t, "pawskind.yaml", string(config)+"apps:\n  app: {liveness: /live}\n")
@@ -80,6 +81,7 @@ func (p *project) findsDeepLiveness(t *testing.T) {
 
 // leavesNothingBehind interrupts a drill while the leader is killed. It also checks that reads alone do not pass.
 func (p *project) leavesNothingBehind(t *testing.T) {
+	slice.Of(t, "app-failovers")
 	before := p.orders(t)
 	c := p.command("drill", "app", "--requests", "orders.http", "--database", "postgres", "--kind", "kill")
 	progress, err := c.StderrPipe()

@@ -25,18 +25,6 @@ import (
 	"github.com/paws360/pawskind/test/defects/rig"
 )
 
-func wanted(t *testing.T) {
-	if os.Getenv("PAWSKIND_TEST_DEFECTS") == "" {
-		t.Skip("make test and make test-defects run it")
-	}
-}
-
-func slow(t *testing.T) {
-	if wanted(t); testing.Short() {
-		t.Skip("make test-defects runs it")
-	}
-}
-
 // runs returns how often a drill is repeated.
 func runs(t *testing.T) int {
 	count, err := strconv.Atoi(cmp.Or(os.Getenv("RUNS"), "1"))

@@ -12,13 +12,17 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/test/defects/rig"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // Each app rebuilds a public bug report with the version of its library.
 func TestDrillApp_FindsReportedDefects(t *testing.T) {
-	slow(t)
-	for apps := range slices.Chunk(readApps(t, "testdata/reports"), 8) {
+	series := slice.Series(t, "reports")
+	slice.Of(t, series...)
+	groups := slices.Collect(slices.Chunk(readApps(t, "testdata/reports"), 8))
+	for i, apps := range groups {
 		t.Run(apps[0].Name+" and others", func(t *testing.T) {
+			slice.Spread(t, series, i, len(groups))
 			p := newProject(t, "")
 			p.startAll(t, apps)
 			found := p.drill(t, "--requests", "orders.http", "--keep-data")
@@ -32,7 +36,7 @@ func TestDrillApp_FindsReportedDefects(t *testing.T) {
 // No fault that meets one request at a time shows this defect. Slow logins, as on a busy machine, let the requests of
 // a new pool run one at a time.
 func TestDrill_FindsAnErrorThatEndsOtherTransactions(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	app, err := rig.ReadApp("peewee-lost", "testdata/reports/peewee-lost")
 	require.NoError(t, err)
 	app, err = app.Patched(`  database.set_allow_sync(False)
@@ -44,7 +48,7 @@ func TestDrill_FindsAnErrorThatEndsOtherTransactions(t *testing.T) {
 
 // After its first error, each third payment of this app is slow. Those transactions are committed.
 func TestDrill_PutsNoLossDownToASlowTransaction(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app, err := rig.ReadApp("knex-commit", "testdata/reports/knex-commit")
 	require.NoError(t, err)
@@ -60,7 +64,7 @@ func TestDrill_PutsNoLossDownToASlowTransaction(t *testing.T) {
 
 // The apps without finds in their case.yaml are correct. They run beside the others.
 func TestDrillApp_BlamesNoCorrectApp(t *testing.T) {
-	slow(t)
+	slice.Of(t, "correct-apps")
 	p, apps := newProject(t, ""), readApps(t, "testdata/neighbours")
 	p.startAll(t, apps)
 	for range runs(t) {
@@ -82,7 +86,7 @@ func TestDrillApp_BlamesNoCorrectApp(t *testing.T) {
 }
 
 func TestDrillApp_JudgesNoAppAfterAFailoverThatItDidNotAskFor(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	app, err := rig.ReadApp("outbox", "testdata/neighbours/outbox")
 	require.NoError(t, err)
 	p := newProject(t, "")
@@ -101,7 +105,7 @@ func TestDrillApp_JudgesNoAppAfterAFailoverThatItDidNotAskFor(t *testing.T) {
 
 // These are the entries of advice whose cause only a cluster shows. The others are in TestAdvice_CuresAndDoesNoHarm.
 func TestDrillApp_AdviceCuresWhatARealFailoverShows(t *testing.T) {
-	slow(t)
+	slice.Of(t, "tutorial")
 	list := slices.DeleteFunc(cures(), func(c cure) bool { return !c.needsCluster() || !chosen(c.name()) })
 	var apps []rig.App
 	for _, c := range list {

@@ -10,6 +10,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/advice"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/test/defects/rig"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // defect is a precaution that an app leaves out, with the fault that shows it and the finding that is right.
@@ -43,6 +44,13 @@ var defects = []defect{
 	{"java", "resend", "redis", "lost-reply", "doubled blind-retry", "Lettuce", false},
 }
 
+func sliceOfSeeded(quick bool) string {
+	if quick {
+		return slice.Core
+	}
+	return "seeded"
+}
+
 // seeded returns the app of a language, with a defect or without one.
 func seeded(t *testing.T, language, defect string) rig.App {
 	app, err := rig.ReadApp("seeded-"+language, "testdata/seeded/"+language)
@@ -66,13 +74,10 @@ func seeded(t *testing.T, language, defect string) rig.App {
 func withoutAdvice() []advice.Library { return cure{}.alone() }
 
 func TestDrill_FindsEachSeededDefect(t *testing.T) {
-	wanted(t)
 	t.Parallel()
 	for _, d := range defects {
-		if testing.Short() && !d.quick {
-			continue
-		}
 		t.Run(d.language+"/"+d.name, func(t *testing.T) {
+			slice.Of(t, sliceOfSeeded(d.quick))
 			t.Parallel()
 			for range runs(t) {
 				found := rig.Start(t, seeded(t, d.language, d.name)).
@@ -86,7 +91,7 @@ func TestDrill_FindsEachSeededDefect(t *testing.T) {
 
 // Most of the time, this app has no connection that a fault could meet.
 func TestDrill_FindsAHangWithoutAPool(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app, err := rig.ReadApp("no-pool", "testdata/libraries/psycopg", "testdata/libraries/psycopg/no-pool")
 	require.NoError(t, err)
@@ -97,13 +102,10 @@ func TestDrill_FindsAHangWithoutAPool(t *testing.T) {
 }
 
 func TestDrill_PassesTheSeededAppsWithoutADefect(t *testing.T) {
-	wanted(t)
 	t.Parallel()
 	for _, language := range []string{"node", "python", "django", "go", "java"} {
-		if testing.Short() && language != "node" {
-			continue
-		}
 		t.Run(language, func(t *testing.T) {
+			slice.Of(t, sliceOfSeeded(language == "node"))
 			t.Parallel()
 			options, want := rig.Options{}, 5
 			if language == "django" { // it has only the precautions against its two defects
@@ -122,7 +124,7 @@ func TestDrill_PassesTheSeededAppsWithoutADefect(t *testing.T) {
 
 // HikariCP tests a connection that was idle for 500 ms, with a timeout of its own. Here it tests each one.
 func TestDrill_FindsAHangBehindAPoolsCheck(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app := seeded(t, "java", "no-timeout")
 	app.Environment["JAVA_TOOL_OPTIONS"] = "-Dcom.zaxxer.hikari.aliveBypassWindowMs=-1"
@@ -132,7 +134,7 @@ func TestDrill_FindsAHangBehindAPoolsCheck(t *testing.T) {
 
 // Each finding has a command that repeats it with --database. This job leads from Redis to PostgreSQL.
 func TestDrill_KeepsTheCauseWithFaultsForOneDatabase(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	for database, want := range map[string]string{"postgres": "lost failed-job", "redis": "lost lost-job"} {
 		t.Run(database, func(t *testing.T) {
@@ -154,7 +156,7 @@ func TestDrill_KeepsTheCauseWithFaultsForOneDatabase(t *testing.T) {
 
 // BullMQ blocks only on an empty queue. After the first fault, this worker is slower than the requests.
 func TestDrill_BlamesNoWorkerThatIsTooBusyToBlock(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app, err := rig.ReadApp("busy-worker", "testdata/libraries/bullmq")
 	require.NoError(t, err)
@@ -173,7 +175,7 @@ func TestDrill_BlamesNoWorkerThatIsTooBusyToBlock(t *testing.T) {
 
 // This app pauses once, when the load begins after its rest, as one does that has just started and loads its code.
 func TestDrill_TestsAnAppThatPausesInTheRunWithoutAFault(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app, err := rig.ReadApp("pausing", "testdata/libraries/node-postgres")
 	require.NoError(t, err)
@@ -190,7 +192,7 @@ func TestDrill_TestsAnAppThatPausesInTheRunWithoutAFault(t *testing.T) {
 
 // Under the lock, no request can give this worker a job.
 func TestDrill_StallsTheWritesOfAWorker(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app, err := rig.ReadApp("stalled", "testdata/libraries/node-postgres", "testdata/libraries/node-postgres/worker")
 	require.NoError(t, err)
@@ -205,7 +207,7 @@ func TestDrill_StallsTheWritesOfAWorker(t *testing.T) {
 
 // Redis hands the job to the waiting worker before it answers the request that has added it.
 func TestDrill_TellsAJobFromItsRequestInOneProcess(t *testing.T) {
-	slow(t)
+	slice.Of(t, "seeded")
 	t.Parallel()
 	app, err := rig.ReadApp("one-process", "testdata/libraries/ioredis")
 	require.NoError(t, err)

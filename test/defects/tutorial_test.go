@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/test/defects/rig"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 var (
@@ -22,7 +23,7 @@ var (
 
 // The test changes the app by the code that the drill has printed, as the tutorial tells its reader to.
 func TestTutorial_DoesWhatItShows(t *testing.T) {
-	slow(t)
+	slice.Of(t, "tutorial")
 	page, err := os.ReadFile("../../docs/tutorial.md")
 	require.NoError(t, err)
 	readme, err := os.ReadFile("../../README.md")

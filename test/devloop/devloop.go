@@ -148,7 +148,7 @@ func (v *Visitor) Run(ctx context.Context) {
 		switch {
 		case err != nil:
 			failure = err.Error()
-		case response.StatusCode >= http.StatusInternalServerError:
+		case response.StatusCode != http.StatusOK:
 			failure = response.Status
 		}
 		v.mu.Lock()

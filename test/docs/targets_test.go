@@ -4,20 +4,36 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
-func TestTargets_AreRunByAWorkflow(t *testing.T) {
-	makefile, err := os.ReadFile(filepath.Join(root, "Makefile"))
+func read(t *testing.T, file string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(root, file))
 	require.NoError(t, err)
-	workflow, err := os.ReadFile(filepath.Join(root, ".github/workflows/cluster.yml"))
+	return string(content)
+}
+
+func TestTargets_BelongToASlice(t *testing.T) {
+	ledger, err := slice.Read()
 	require.NoError(t, err)
-	targets := regexp.MustCompile(`(?m)^(test-[\w-]+):`).FindAllSubmatch(makefile, -1)
-	require.NotEmpty(t, targets)
-	for _, target := range targets {
-		assert.Regexp(t, ` `+string(target[1])+`[,\n]`, string(workflow))
+	covered := []string{"test-slice", "test-all", "test-unit"} // they have no tests of their own
+	if assert.Contains(t, read(t, "test/e2e/security_test.go"), `mustMake(t, "test-security")`) {
+		covered = append(covered, "test-security")
 	}
+	for _, row := range ledger {
+		covered = append(covered, row.Target)
+	}
+	slices.Sort(covered)
+	var targets []string
+	for _, match := range regexp.MustCompile(`(?m)^(test[\w-]*):`).FindAllStringSubmatch(read(t, "Makefile"), -1) {
+		targets = append(targets, match[1])
+	}
+	require.ElementsMatch(t, slices.Compact(covered), targets)
 }

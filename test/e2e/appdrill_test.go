@@ -26,8 +26,7 @@ func drillBackend(t *testing.T, database string) {
 }
 
 func TestDrillApp_ReachesAnAppUnderDev(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "pipeline")
 	develop(t)
 	session, err := devloop.Start(filepath.Join(checkout, "bin/pawskind"), home)
 	require.NoError(t, err)

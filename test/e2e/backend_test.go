@@ -113,8 +113,7 @@ func TestCachedAnswers_FollowTheData(t *testing.T) {
 
 // The startup probe lists the courses, and can do so before the migration that inserts them.
 func TestCachedAnswers_FollowAMigration(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "pipeline")
 	conn := database(t)
 	execute := func(statements string) {
 		_, err := conn.Exec(t.Context(), statements)

@@ -12,7 +12,7 @@ import (
 // NFR-MAINT-002: dumps of all databases, which are checked, survive an interrupted restore, and are put back while the
 // stack runs.
 func TestBackup_IsRestoredIntoTheRunningStack(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "workday")
 	write := func(statement string) {
 		_, err := database(t).Exec(t.Context(), statement)
 		require.NoError(t, err)

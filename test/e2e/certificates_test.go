@@ -5,16 +5,16 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/test/devloop"
 )
 
 // servedSerial returns the serial number of the certificate that the PostgreSQL leader uses.
@@ -32,8 +32,7 @@ func servedSerial(t *testing.T) string {
 
 // Running members load renewed certificates.
 func TestCertificatesAreRenewedWithoutARestart(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "operator")
 	before, pods := servedSerial(t), podIDs(t)
 	ok(t, "certs", "renew", "--yes")
 	eventually(t, 3*time.Minute, "PostgreSQL shows the new certificate", func() bool { return servedSerial(t) != before })
@@ -43,59 +42,10 @@ func TestCertificatesAreRenewedWithoutARestart(t *testing.T) {
 	healthy(t, time.Minute)
 }
 
-// visitor requests a page of the backend repeatedly. It counts failed requests, and keeps the error
-// if a retry failed, too.
-type visitor struct {
-	mu                sync.Mutex
-	requests, retries int
-	failed            string
-	done              sync.WaitGroup
-	stop              context.CancelFunc
-}
-
-func visit(t *testing.T) *visitor {
-	ctx, stop := context.WithCancel(t.Context())
-	v := &visitor{stop: stop}
-	client := &http.Client{Timeout: 3 * time.Second}
-	ask := func() error {
-		response, err := client.Get(fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort))
-		if err != nil {
-			return err
-		}
-		defer func() { _ = response.Body.Close() }()
-		if response.StatusCode != http.StatusOK {
-			return fmt.Errorf("answer %s", response.Status)
-		}
-		return nil
-	}
-	v.done.Go(func() {
-		for ctx.Err() == nil {
-			err := ask()
-			v.mu.Lock()
-			if v.requests++; err != nil {
-				v.retries++
-				if err := ask(); err != nil {
-					v.failed = err.Error()
-				}
-			}
-			v.mu.Unlock()
-			time.Sleep(100 * time.Millisecond)
-		}
-	})
-	return v
-}
-
-func (v *visitor) end() (requests, retries int, failed string) {
-	v.stop()
-	v.done.Wait()
-	return v.requests, v.retries, v.failed
-}
-
 // The CA is rotated while clients connect. No request fails, the apps trust the new CA, and
 // certificates of the old CA are no longer in use.
 func TestTheCAIsRotatedUnderClients(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "operator")
 	authority := func() *x509.CertPool {
 		content, err := os.ReadFile(filepath.Join(home, ".local/ca.crt"))
 		require.NoError(t, err)
@@ -118,11 +68,14 @@ func TestTheCAIsRotatedUnderClients(t *testing.T) {
 	ok(t, "certs", "ca")
 	old, pods := authority(), podIDs(t)
 	require.NoError(t, trusted(old))
-	visitors := visit(t)
+	visitor := &devloop.Visitor{URL: fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort)}
+	visiting, stop := context.WithCancel(t.Context())
+	defer stop()
+	go visitor.Run(visiting)
 	ok(t, "certs", "rotate-ca", "--yes")
-	requests, retries, failed := visitors.end()
-	t.Logf("%d requests, %d retried", requests, retries)
-	require.Empty(t, failed, "a retry failed")
+	requests, failures := visitor.Failures()
+	stop()
+	require.Empty(t, failures, "of %d requests", requests)
 	require.Greater(t, requests, 500)
 	healthy(t, 3*time.Minute)
 	require.NoError(t, trusted(authority()))

@@ -62,18 +62,14 @@ func databaseURL(t *testing.T) string {
 	return fmt.Sprintf("postgres://postgres:%s@127.0.0.1:%d/paws360", secret(t, "POSTGRES_PASSWORD"), postgresPort)
 }
 
-// database connects to the PostgreSQL leader through the host's port, like a developer's tools.
+// database connects to the PostgreSQL leader through the host's port, like a developer's tools. It tries once: a
+// command must not report success before the port works.
 func database(t *testing.T) *pgx.Conn {
 	t.Helper()
-	url := databaseURL(t)
-	var conn *pgx.Conn
-	eventually(t, longTimeout, "a connection to the leader", func() bool {
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
-		defer cancel()
-		var err error
-		conn, err = pgx.Connect(ctx, url)
-		return err == nil
-	})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	conn, err := pgx.Connect(ctx, databaseURL(t))
+	require.NoError(t, err)
 	t.Cleanup(func() { _ = conn.Close(context.Background()) })
 	return conn
 }

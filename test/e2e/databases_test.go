@@ -24,8 +24,7 @@ import (
 // PostgreSQL can only lower some settings if the leader restarts first. A larger volume is no obstacle for that. The
 // slots of clients, such as Debezium, survive a restart.
 func TestPostgresSettings_AreLoweredOnRunningMembers(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	size := kubectl(t, "-n", "paws360", "get", "pawsenv", "paws360", "-o", "jsonpath={.spec.postgres.storage.size}")
 	defer func() {
 		patch(t, `{"spec":{"postgres":{"parameters":{"max_connections":null,"wal_level":null}}}}`)
@@ -67,8 +66,7 @@ func awaitSettings(t *testing.T, values string) {
 
 // A replica that was away for so long that the leader has deleted the WAL which it needs is copied again.
 func TestCutOffReplica_IsCopiedAgain(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	leader := leaderNow(t)
 	away := "patroni-3"
 	if leader == away {
@@ -106,8 +104,18 @@ func TestCutOffReplica_IsCopiedAgain(t *testing.T) {
 
 // A Redis master that is killed while the disk is busy returns with every acknowledged write.
 func TestRedisMaster_KeepsItsWritesOnABusyDisk(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
+	// The Sentinels must wait for the master, because a replica may lack the last writes.
+	downAfter := func(milliseconds string) {
+		patch(t, `{"spec":{"redis":{"downAfterMilliseconds":`+milliseconds+`}}}`)
+		for _, pod := range []string{"sentinel-1", "sentinel-2", "sentinel-3"} {
+			eventually(t, time.Minute, pod+" has the setting", func() bool {
+				return strings.Contains(sentinelCommand(t, pod, "masters"), "down-after-milliseconds\n"+milliseconds+"\n")
+			})
+		}
+	}
+	defer downAfter(kubectl(t, "-n", "paws360", "get", "pawsenv", "-o", "jsonpath={..spec.redis.downAfterMilliseconds}"))
+	downAfter("60000")
 	busy := exec.Command("sh", "-c", "while dd if=/dev/zero of=busy bs=1M count=500 conv=fsync status=none; do :; done")
 	busy.Dir, busy.SysProcAttr = home, &syscall.SysProcAttr{Setpgid: true}
 	require.NoError(t, busy.Start())
@@ -131,7 +139,7 @@ func TestRedisMaster_KeepsItsWritesOnABusyDisk(t *testing.T) {
 				acknowledged.Store(n)
 			}
 		}()
-		first := acknowledged.Load()
+		first, _ := client.Get(ctx, "busy").Int64() // 0 before the first write
 		eventually(t, time.Minute, "many writes", func() bool { return acknowledged.Load() > first+3000 })
 		ok(t, "chaos", "crash", "redis/master", "--yes")
 		<-done
@@ -141,16 +149,15 @@ func TestRedisMaster_KeepsItsWritesOnABusyDisk(t *testing.T) {
 		})
 		kept, err := client.Get(t.Context(), "busy").Int64()
 		require.NoError(t, err)
-		if statusField(t, "redisMaster") == master { // a replica may lack the last writes
-			require.GreaterOrEqual(t, kept, acknowledged.Load(), "lost acknowledged writes")
-		}
+		require.GreaterOrEqual(t, kept, acknowledged.Load(), "lost acknowledged writes")
+		healthy(t, 2*time.Minute)
+		require.Equal(t, master, statusField(t, "redisMaster"))
 	}
 }
 
 // Deleted data leaves room in etcd's files. The operator gives it back to the disk, and every member stays healthy.
 func TestEtcdFiles_Shrink(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	const megabyte = 1 << 20
 	sizes := func() (list []int) {
 		var members []struct {

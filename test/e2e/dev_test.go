@@ -34,7 +34,7 @@ func develop(t *testing.T) {
 // never fails, also not when the apps on this machine take the place of their pods. The page in the browser keeps its
 // state. When the command is killed, the pods serve again.
 func TestTC014HotReload(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "workday")
 	develop(t)
 	visitor := &devloop.Visitor{URL: fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort)}
 	visiting, stop := context.WithCancel(t.Context())
@@ -56,16 +56,16 @@ func TestTC014HotReload(t *testing.T) {
 	for range 2 {
 		took, err := editor.ClientComponent(browser)
 		require.NoError(t, err)
-		t.Logf("client component: %s", took)
+		measured(t, "client component", took.Seconds())
 		took, err = editor.ServerComponent(browser)
 		require.NoError(t, err)
-		t.Logf("server component: %s", took)
+		measured(t, "server component", took.Seconds())
 		took, err = editor.JavaMethod()
 		require.NoError(t, err)
-		t.Logf("Java method: %s", took)
+		measured(t, "Java method", took.Seconds())
 		took, err = editor.JavaField()
 		require.NoError(t, err)
-		t.Logf("Java field: %s", took)
+		measured(t, "Java field", took.Seconds())
 	}
 	ok(t, "switchover") // the app's own connections follow the leader
 	_, err = editor.JavaMethod()
@@ -84,8 +84,7 @@ func TestTC014HotReload(t *testing.T) {
 // TC-015: one app is built again and rolled out. No other pod restarts, and no request fails. The app's own Flyway
 // accepts the migration that pawskind has applied, and pawskind waits for one that Flyway applies.
 func TestTC015RebuildOfTheBackend(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "pipeline")
 	develop(t)
 	visitor := &devloop.Visitor{URL: fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort)}
 	visiting, stop := context.WithCancel(t.Context())
@@ -116,6 +115,7 @@ func TestTC015RebuildOfTheBackend(t *testing.T) {
 	require.Equal(t, 1, count("flyway_schema_history WHERE version = '4' AND success"))
 	r := <-rebuilt
 	require.Zero(t, r.code, r.all())
+	measured(t, "rebuild, with a migration of 5 s", r.took.Seconds())
 	require.NoError(t, editor.AwaitJavaClass(10*time.Second))
 	const accepted = "Successfully validated 4 migrations"
 	require.Contains(t, ok(t, "logs", "backend", "--grep", accepted).stdout, accepted)

@@ -37,7 +37,7 @@ func drifted(t *testing.T) string {
 // TC-009: an environment equals its own description. Settings that are changed by hand are found by name, also by the
 // operator, and --fix takes over the target's values.
 func TestTC009EnvironmentComparison(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "workday")
 	config := filepath.Join(home, "pawskind.yaml")
 	before, err := os.ReadFile(config)
 	require.NoError(t, err)

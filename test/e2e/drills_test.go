@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +19,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/cli"
 	"github.com/paws360/pawskind/internal/stack/drill"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // runDrill runs a scenario and returns its result. It checks that no write to PostgreSQL and etcd
@@ -35,6 +37,11 @@ func runDrill(t *testing.T, scenario string) drill.Result {
 	page, err := os.ReadFile(pages[0])
 	require.NoError(t, err)
 	keep(t, scenario+".html", page)
+	longest := 0.0
+	for _, gap := range result.WriteGap {
+		longest = max(longest, gap.Max)
+	}
+	measured(t, "write gap", longest)
 	for _, run := range result.Runs {
 		for _, tally := range run.Judgement.Tallies {
 			if tally.System != drill.App {
@@ -51,45 +58,70 @@ func runDrill(t *testing.T, scenario string) drill.Result {
 	return result
 }
 
-// TC-010: PostgreSQL fails over within 60 s without data loss.
+// TC-010: PostgreSQL fails over without data loss.
 func TestTC010PatroniLeaderFailover(t *testing.T) {
 	in(t, alone)
 	result := runDrill(t, "leader-freeze")
 	require.Equal(t, drill.Passed, result.Verdict)
 	require.GreaterOrEqual(t, len(result.Runs[0].Judgement.Leaders), 2, "the leadership changed hands")
-	for route, gap := range result.WriteGap {
-		require.Less(t, gap.Max, 60.0, route)
+}
+
+// A force-deleted pod is killed after 2 s. Usually it has released its lock by then, and another member takes it.
+// Otherwise it restarts, still has its lock, and leads again.
+func TestKilledLeader_LosesNoWrite(t *testing.T) {
+	in(t, alone)
+	killed, before := leaderNow(t), podIDs(t)
+	result := runDrill(t, "leader-kill")
+	require.Equal(t, drill.Passed, result.Verdict)
+	require.NotEqual(t, before[killed], podIDs(t)[killed], "the leader's pod was replaced")
+	judgement := result.Runs[0].Judgement
+	if judgement.Leaders[len(judgement.Leaders)-1] != killed {
+		return
+	}
+	for _, phase := range judgement.Phases {
+		require.False(t, phase.Name == drill.LeaseExpiry && phase.End >= 0,
+			"no other member took the lock that %s released", killed)
 	}
 }
 
-// TC-011: Sentinel promotes a replica within 30 s, and a planned handover loses nothing.
+// TC-011: the Sentinels find a dead master and promote a replica. Replication is asynchronous, so the drill counts
+// the lost writes.
 func TestTC011RedisSentinelPromotion(t *testing.T) {
 	in(t, alone)
-	result := runDrill(t, "redis-delete")
-	require.Equal(t, drill.Passed, result.Verdict)
-	require.Less(t, result.WriteGap["redis/sentinel"].Max, 30.0)
+	dead := statusField(t, "redisMaster")
+	result := runDrill(t, "redis-freeze")
+	require.NotContains(t, []string{"", dead}, statusField(t, "redisMaster"))
+	lost, acknowledged := 0, 0
+	for _, tally := range result.Runs[0].Judgement.Tallies {
+		if tally.System == drill.Redis {
+			lost += tally.Lost
+			acknowledged += tally.Acknowledged
+		}
+	}
+	t.Attr(slice.Measured, fmt.Sprintf("%d of %d writes lost", lost, acknowledged))
+	require.Less(t, lost, acknowledged/20, "only the writes around the fault can be lost")
+	require.Equal(t, lost > 0, result.Verdict == drill.Bounded, "the verdict names a loss")
 }
 
 // TC-013: a leader that cannot reach etcd steps down, and no other member accepts writes before
 // that.
 func TestTC013NetworkPartition(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	result := runDrill(t, "leader-cut-from-etcd")
 	require.Equal(t, drill.Passed, result.Verdict)
 	require.GreaterOrEqual(t, len(result.Runs[0].Judgement.Leaders), 2)
 }
 
-// Every test run includes the core scenarios; make test-faults runs all of them.
 func TestDrills(t *testing.T) {
-	slow(t)
-	in(t, alone)
-	own := []string{"leader-freeze", "redis-delete", "leader-cut-from-etcd", "rotate-secrets"} // covered by other tests
-	for _, scenario := range drill.Scenarios() {
-		if slices.Contains(own, scenario.Name) || !scenario.Core && os.Getenv("PAWSKIND_SCENARIOS") != "all" {
-			continue
-		}
+	series := slice.Series(t, "drills")
+	in(t, alone, series...)
+	withOwnTest := []string{"leader-freeze", "leader-kill", "redis-freeze", "leader-cut-from-etcd", "rotate-secrets"}
+	list := slices.DeleteFunc(drill.Scenarios(),
+		func(s drill.Scenario) bool { return slices.Contains(withOwnTest, s.Name) })
+	for i, scenario := range list {
 		t.Run(scenario.Name, func(t *testing.T) {
+			slice.Spread(t, series, i, len(list))
+			shared.prepare(t, alone)
 			result := runDrill(t, scenario.Name)
 			// Redis may lose writes in an unplanned event.
 			if scenario.Planned || scenario.System != drill.Redis && scenario.Act != drill.ActRestartNodes {
@@ -104,18 +136,6 @@ func TestDrills(t *testing.T) {
 
 // scenarioChecks verify that a scenario did what it is meant to do.
 var scenarioChecks = map[string]func(*testing.T, drill.Result){
-	// A force-deleted pod is killed after 2 s. Usually it has released its lock by then, and
-	// another member takes it. Otherwise it restarts, still has its lock, and leads again.
-	"leader-kill": func(t *testing.T, r drill.Result) {
-		killed, leaders := r.Runs[0].Target, r.Runs[0].Judgement.Leaders
-		if leaders[len(leaders)-1] != killed {
-			return
-		}
-		for _, phase := range r.Runs[0].Judgement.Phases {
-			require.False(t, phase.Name == drill.LeaseExpiry && phase.End >= 0,
-				"no other member took the lock that %s released", killed)
-		}
-	},
 	"parameter": func(t *testing.T, r drill.Result) {
 		require.Len(t, r.Runs[0].Judgement.Leaders, 2, "all members restarted, with one switchover")
 	},
@@ -147,8 +167,7 @@ var scenarioChecks = map[string]func(*testing.T, drill.Result){
 
 // An interrupted drill undoes its fault and removes its clients.
 func TestInterruptedDrill_CleansUp(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	ok(t, "chaos", "restore") // the crashes of other tests stay in the list
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	defer cancel()

@@ -31,8 +31,7 @@ spec:
 // Two environments work in one cluster, and deleting one of them removes everything except its
 // data.
 func TestTwoEnvironments(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "rights")
 	before := podIDs(t)
 	apply(t, second)
 	args := []string{"-n", "second", "create", "secret", "generic", "paws360-secrets"}

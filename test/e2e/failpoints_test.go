@@ -48,8 +48,7 @@ func awaitFailpoint(t *testing.T, point string) {
 // The operator is killed between every two steps that belong together, and the next one must
 // continue from there.
 func TestOperator_ContinuesAfterEveryFailpoint(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "operator")
 	if !strings.Contains(
 		kubectl(t, "-n", operatorNamespace, "get", "deployment", "pawskind-manager", "-o",
 			"jsonpath={.spec.template.spec.containers[0].args}"),

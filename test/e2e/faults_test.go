@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"encoding/json"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,8 +15,7 @@ import (
 // NFR-SEC-004: the agent needs each of its capabilities for some fault, and reports an error
 // without it. With all of them, every fault works.
 func TestFaultsNeedEachCapability(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	const container = "/spec/template/spec/containers/0/securityContext/capabilities/add"
 	var all []string
 	require.NoError(t, json.Unmarshal([]byte(kubectl(t, "-n", "pawskind-agent", "get", "daemonset", "pawskind-agent", "-o",
@@ -67,14 +65,8 @@ func chaosActive(t *testing.T) string {
 
 // TC-028: the documented commands inject their faults, and restore undoes them.
 func TestTC028FailureSimulation(t *testing.T) {
-	slow(t)
-	in(t, alone)
-	environment := []string{"PAWSKIND_CONFIG=" + filepath.Join(home, "pawskind.yaml"), "MAKEFLAGS="}
-	run := func(target string) {
-		t.Helper()
-		r := command(t, checkout, environment, "make", "--no-print-directory", target, "FLAGS=--yes")
-		require.Zero(t, r.code, r.all())
-	}
+	in(t, alone, "rights")
+	run := func(target string) { mustMake(t, target, "FLAGS=--yes") }
 	changes := func(field string) {
 		t.Helper()
 		before := statusField(t, field)
@@ -105,8 +97,7 @@ func TestTC028FailureSimulation(t *testing.T) {
 
 // A fault stays active when its agent is killed, and ends after its duration.
 func TestFaultsSurviveTheirAgent(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	ok(t, "chaos", "freeze", "etcd/3", "--yes", "--duration", "20s", "--fault-name", "still")
 	require.Contains(t, onNode(t, "sh", "-c", "ps -o stat= -p $(pgrep -f 'etcd --name=etcd-3' | head -1)"), "D",
 		"the process is suspended")
@@ -136,9 +127,15 @@ func TestFaultsSurviveTheirAgent(t *testing.T) {
 // declared.
 func TestDelayNeedsNetem(t *testing.T) {
 	in(t, alone)
-	r := pawskind(t, "chaos", "delay", "etcd/2", "--yes")
+	r := pawskind(t, "chaos", "delay", "redis/master", "--delay", "200ms", "--yes")
 	if r.code == 0 { // the kernel has netem
-		ok(t, "chaos", "restore")
+		defer ok(t, "chaos", "restore")
+		client := cache(t)
+		for range 3 { // a busy machine can only make the answers later
+			began := time.Now()
+			require.NoError(t, client.Ping(t.Context()).Err())
+			require.GreaterOrEqual(t, time.Since(began), 200*time.Millisecond)
+		}
 		return
 	}
 	require.Equal(t, 3, r.code, r.all())
@@ -164,8 +161,7 @@ func TestTC012EtcdMemberLoss(t *testing.T) {
 
 // The operator itself can be frozen: the agents undo the fault without it.
 func TestTheOperatorCanBeFrozen(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	ok(t, "chaos", "freeze", "operator", "--yes", "--duration", "15s", "--fault-name", "nobody")
 	require.NotZero(t, pawskind(t, "health").code, "the operator does not answer")
 	eventually(t, time.Minute, "the operator answers again", func() bool { return pawskind(t, "health").code == 0 })

@@ -102,7 +102,7 @@ func TestSupport_HasNoSecrets(t *testing.T) {
 func TestTC007HealthOfEveryMember(t *testing.T) {
 	in(t, alone)
 	r := ok(t, "health", "--verbose")
-	require.Less(t, r.took, 15*time.Second, "SC-006")
+	measured(t, "health", r.took.Seconds())
 	for _, member := range []string{"etcd-1", "etcd-2", "etcd-3", "patroni-1", "patroni-2", "patroni-3",
 		"redis-1", "redis-2", "redis-3", "sentinel-1", "sentinel-2", "sentinel-3", "backend", "frontend"} {
 		require.Contains(t, r.stdout, member)

@@ -14,9 +14,8 @@ import (
 // A command that ends halfway, by Ctrl-C or killed, leaves the data from before or the new data, the same in all
 // databases. The next start works, and the data from before is still there.
 func TestInterruptedCommands_LeaveOneState(t *testing.T) {
-	slowest(t)
-	in(t, alone)
-	write := func(state string) {
+	in(t, alone, "interruptions")
+	write := func(t *testing.T, state string) {
 		t.Helper()
 		_, err := database(t).Exec(t.Context(),
 			fmt.Sprintf("DROP TABLE IF EXISTS state; CREATE TABLE state AS SELECT '%s' AS name", state))
@@ -24,7 +23,7 @@ func TestInterruptedCommands_LeaveOneState(t *testing.T) {
 		require.NoError(t, cache(t).Set(t.Context(), "state", state, 0).Err())
 		ok(t, "etcdctl", "--", "put", "/app/state", state)
 	}
-	read := func() (state string) {
+	read := func(t *testing.T) (state string) {
 		t.Helper()
 		require.NoError(t, database(t).QueryRow(t.Context(), "SELECT name FROM state").Scan(&state))
 		cached, err := cache(t).Get(t.Context(), "state").Result()
@@ -33,10 +32,10 @@ func TestInterruptedCommands_LeaveOneState(t *testing.T) {
 		require.Equal(t, "/app/state\n"+state+"\n", ok(t, "etcdctl", "--", "get", "/app/state").stdout)
 		return state
 	}
-	replaced := func() string {
+	replaced := func(t *testing.T) string {
 		return regexp.MustCompile(`before-restore\S+`).FindString(ok(t, "snapshot", "list").stdout)
 	}
-	write("old")
+	write(t, "old")
 	ok(t, "snapshot", "save", "saved")
 	ok(t, "backup", "dumped")
 	for _, point := range []struct{ text, command string }{
@@ -53,21 +52,22 @@ func TestInterruptedCommands_LeaveOneState(t *testing.T) {
 		{"Waiting until the databases accept writes", "resume"},
 	} {
 		for _, signal := range []os.Signal{os.Interrupt, syscall.SIGKILL} {
-			t.Run(fmt.Sprintf("%s at %s, %s", point.command, point.text, signal), func(t *testing.T) {
-				write("new")
+			passed := t.Run(fmt.Sprintf("%s at %s, %s", point.command, point.text, signal), func(t *testing.T) {
+				write(t, "new")
 				if point.command == "resume" {
 					ok(t, "pause")
 				}
 				t.Logf("exit %d", endAt(t, signal, point.text, strings.Fields(point.command+" --yes")...))
 				ok(t, "up")
-				if read() == "old" {
-					ok(t, "snapshot", "restore", replaced(), "--yes")
+				if read(t) == "old" {
+					ok(t, "snapshot", "restore", replaced(t), "--yes")
 				}
-				require.Equal(t, "new", read())
-				for name := replaced(); name != ""; name = replaced() {
+				require.Equal(t, "new", read(t))
+				for name := replaced(t); name != ""; name = replaced(t) {
 					ok(t, "snapshot", "delete", name)
 				}
 			})
+			require.True(t, passed, "the later points need a working stack")
 		}
 	}
 	ok(t, "snapshot", "delete", "saved")

@@ -10,9 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // joined is a Compose project whose client needs the database. Its first argument is an image with psql, and the second
@@ -41,15 +40,14 @@ services:
 // The apps stay in Docker Compose, and use the highly available databases: without a change of the Compose file, and
 // with provider services.
 func TestDockerCompose_UsesTheDatabases(t *testing.T) {
-	slowest(t)
-	in(t, apart)
+	in(t, apart, "projects")
 	folder := filepath.Join(home, "joined")
 	require.NoError(t, os.MkdirAll(folder, 0o755))
 	program, compose := filepath.Join(checkout, "bin/pawskind"), filepath.Join(folder, "docker-compose")
 	env := []string{"CGO_ENABLED=0", "GOFLAGS=-buildvcs=false " + os.Getenv("GOFLAGS")}
-	built := command(t, filepath.Join(checkout, "hack/clients"), env,
+	compiled := command(t, filepath.Join(checkout, "hack/clients"), env,
 		"go", "build", "-o", compose, "github.com/docker/compose/v5/cmd")
-	require.Zero(t, built.code, built.all())
+	require.Zero(t, compiled.code, compiled.all())
 	write := func(name, content string) {
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600))
 	}
@@ -59,9 +57,7 @@ func TestDockerCompose_UsesTheDatabases(t *testing.T) {
 		require.Zero(t, r.code, r.all())
 		return r.all()
 	}
-	e, err := engine.Detect(t.Context(), engineName)
-	require.NoError(t, err)
-	client := datadir.NewestImage(t.Context(), e, images.Postgres(images.DefaultPostgres, false))
+	e, client := built.Image(t, images.Postgres(images.DefaultPostgres, false))
 
 	write("pawskind.yaml", "name: pawskind-e2e-joined\ncompose: compose.yaml\nports: {postgres: 15534, redis: 16481}\n")
 	write("compose.yaml", fmt.Sprintf(joined, client, `db:

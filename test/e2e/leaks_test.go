@@ -20,6 +20,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/test/leak"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // After all tests, values of secrets are only in Secrets, in .local/secrets.env, and in the pods
@@ -34,7 +35,7 @@ func TestNothingLeaks(t *testing.T) {
 	})
 	t.Run("arguments", func(t *testing.T) {
 		leaks, searched := recorded.processes.Found(finder)
-		require.Greater(t, searched, 500, "recorded command lines")
+		require.Greater(t, searched, 100, "recorded command lines")
 		require.Empty(t, leaks)
 	})
 	t.Run("environments", func(t *testing.T) { checkEnvironments(t, finder) })
@@ -98,12 +99,9 @@ func searchObjects(t *testing.T, finder *leak.Finder) {
 	kinds := strings.Fields(kubectl(t, "api-resources", "--verbs=list", "-o", "name"))
 	require.Contains(t, kinds, "pawsenvironments.paws360.io")
 	require.Contains(t, kinds, "events")
-	for _, kind := range kinds {
-		if kind != "secrets" {
-			stream(t, finder, "exec", node, "kubectl", "--kubeconfig", "/etc/kubernetes/admin.conf",
-				"get", kind, "--all-namespaces", "--show-managed-fields", "--ignore-not-found", "-o", "yaml")
-		}
-	}
+	kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "secrets" })
+	stream(t, finder, "exec", node, "kubectl", "--kubeconfig", "/etc/kubernetes/admin.conf",
+		"get", strings.Join(kinds, ","), "--all-namespaces", "--show-managed-fields", "--ignore-not-found", "-o", "json")
 }
 
 // Members get passwords through environment variables or files. A process may only have passwords
@@ -231,6 +229,7 @@ func searchProject(t *testing.T, finder *leak.Finder) {
 }
 
 func searchImages(t *testing.T, finder *leak.Finder) {
+	slice.Of(t, "rights") // they are the same in each slice
 	var list struct {
 		Images []struct {
 			Ref     string

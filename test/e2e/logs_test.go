@@ -116,7 +116,7 @@ func TestLogs_FollowShowsNewLines(t *testing.T) {
 // A container writes faster than anybody reads, and its pod is deleted at once. VictoriaLogs is killed meanwhile, and
 // again while it has the last lines only in its memory. No line is lost.
 func TestLogs_LoseNothing(t *testing.T) {
-	in(t, adds)
+	in(t, adds, "workday")
 	const lines = 200_000
 	pod := fmt.Sprint("flood-", time.Now().Unix()) // VictoriaLogs still has the lines of an earlier run
 	image := kubectl(t, "-n", "paws360", "get", "pod", "redis-1", "-o", "jsonpath={.spec.containers[0].image}")

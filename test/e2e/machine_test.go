@@ -1,66 +1,40 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
-	"strconv"
-	"strings"
+	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// SC-010: the whole stack starts where all containers together have 16 GB of memory and one core, and it survives a
-// failover there.
-func TestMinimumMachine_RunsTheWholeStack(t *testing.T) {
-	slowest(t)
-	in(t, apart)
-	const memory, cluster = 16 << 30, "pawskind-e2e-small"
-	files := containerLimits()
-	if files.memory == "" || os.Getuid() != 0 {
-		t.Skip("the containers of this engine have no common limits, or only root can set them")
-	}
-	limit(t, files.memory, strconv.Itoa(memory))
-	limit(t, files.cpu, files.oneCore)
+// smallEngine stands before the engine on the PATH, and limits each container that it starts.
+const smallEngine = `#!/bin/sh
+if [ "$1" = run ]; then shift; set -- run --cpuset-cpus=0 --memory=16g "$@"; fi
+exec %q "$@"
+`
 
+// SC-010: the whole stack starts on a node with 16 GB of memory and one core, and it survives a failover there.
+func TestMinimumMachine_RunsTheWholeStack(t *testing.T) {
+	in(t, apart, "projects")
+	const cluster = clusterName + "-small"
+	program, err := exec.LookPath(engineName)
+	require.NoError(t, err)
+	folder := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(folder, engineName), fmt.Appendf(nil, smallEngine, program), 0o755))
 	run := func(args ...string) string {
 		t.Helper()
-		return ok(t, append(args, "--yes", "--name", cluster, "--set", "ports=auto")...).all()
+		r := command(t, home, []string{"PATH=" + folder + ":" + os.Getenv("PATH")}, filepath.Join(checkout, "bin/pawskind"),
+			append([]string{"--yes", "--name", cluster, "--set", "ports=auto"}, args...)...)
+		require.Zero(t, r.code, r.all())
+		return r.all()
 	}
 	defer run("reset", "--confirm", "yes-delete-all-data")
 	require.Contains(t, run("up", "--timeout", "15m"), "All services healthy")
+	cores := command(t, home, nil, engineName, "exec", cluster+"-control-plane",
+		"sh", "-c", "taskset -cp $(pgrep -o -x postgres)")
+	require.Contains(t, cores.all(), "list: 0\n", "the limit reaches the pods")
 	run("drill", "leader-kill")
-	content, err := os.ReadFile(files.peak)
-	require.NoError(t, err)
-	peak, err := strconv.Atoi(strings.TrimSpace(string(content)))
-	require.NoError(t, err)
-	t.Logf("all containers used %d MiB at most, with cached files", peak>>20)
-}
-
-// limits are the files with the limits that all containers share.
-type limits struct{ memory, peak, cpu, oneCore string }
-
-// containerLimits finds these files for an engine that uses cgroupfs.
-func containerLimits() limits {
-	const root = "/sys/fs/cgroup/"
-	for _, found := range []limits{
-		{"docker/memory.max", "docker/memory.peak", "docker/cpu.max", "100000 100000"},
-		{
-			"memory/docker/memory.limit_in_bytes", "memory/docker/memory.max_usage_in_bytes", "cpu/docker/cpu.cfs_quota_us",
-			"100000",
-		},
-	} {
-		if _, err := os.Stat(root + found.memory); err == nil {
-			return limits{root + found.memory, root + found.peak, root + found.cpu, found.oneCore}
-		}
-	}
-	return limits{}
-}
-
-// limit sets a limit until the test ends.
-func limit(t *testing.T, file, value string) {
-	t.Helper()
-	before, err := os.ReadFile(file)
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(file, []byte(value), 0o644))
-	t.Cleanup(func() { require.NoError(t, os.WriteFile(file, before, 0o644)) })
 }

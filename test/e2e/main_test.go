@@ -7,16 +7,11 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
-	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/test/apps"
-	"github.com/paws360/pawskind/test/rights"
 )
 
 const (
@@ -64,50 +59,21 @@ func run(m *testing.M) (int, error) {
 	if home, err = os.MkdirTemp("", "pawskind-e2e-"); err != nil {
 		return 1, err
 	}
-	sample, err := apps.Config(checkout, frontendPort, backendPort)
-	if err != nil {
+	if err := writeProject(); err != nil {
 		return 1, err
 	}
-	config := fmt.Sprintf("name: %s\nports: {postgres: %d, redis: %d}\n%s",
-		clusterName, postgresPort, redisPort, sample)
-	if recording() {
-		config += "auditPolicy: audit.yaml\n"
-		if err := os.WriteFile(filepath.Join(home, "audit.yaml"), []byte(rights.Policy), 0o644); err != nil {
-			return 1, err
-		}
-	}
-	if err := os.WriteFile(filepath.Join(home, "pawskind.yaml"), []byte(config), 0o644); err != nil {
-		return 1, err
-	}
-	cleanUp() // left by an earlier run
-	if recording() {
-		defer recorded.watch()()
-	}
+	removeClusters() // left by an earlier run
+	defer recorded.watch()()
 	code := m.Run()
 	if code != 0 && os.Getenv("PAWSKIND_E2E_KEEP") != "" {
 		fmt.Fprintln(os.Stderr, "the cluster was kept; its project is", home)
 		return code, nil
 	}
-	cleanUp()
+	removeClusters()
 	for _, known := range project.AllKnown() {
 		if project.Within(home, known.Folder) {
 			known.Forget()
 		}
 	}
 	return code, os.RemoveAll(home)
-}
-
-// recording reports whether the last tests check the API requests and leaked secrets of the whole
-// run.
-func recording() bool { return os.Getenv("PAWSKIND_E2E_JUDGED") != "" }
-
-// cleanUp removes the tests' cluster and data. It does not use pawskind, which may be broken.
-func cleanUp() {
-	out, _ := exec.Command(engineName, "ps", "-aq", "--filter", "label=io.x-k8s.kind.cluster="+clusterName).Output()
-	if ids := strings.Fields(string(out)); len(ids) > 0 {
-		_ = exec.Command(engineName, append([]string{"rm", "-f", "-v"}, ids...)...).Run()
-	}
-	_ = exec.Command(engineName, "rm", "-f", cluster.Publisher(clusterName)).Run()
-	// It has the images of the deleted node, which a first start does not have.
-	_ = exec.Command(engineName, "volume", "rm", "-f", "pawskind-images-"+clusterName+"-control-plane").Run()
 }

@@ -19,8 +19,7 @@ import (
 
 // NFR-OBS-003: all services have metrics, and each ready chart shows something.
 func TestMetrics_OfAllServices(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "rights")
 	ok(t, "up", "--with", "metrics")
 	get := func(_ context.Context, path string, parameters map[string]string) (io.ReadCloser, error) {
 		query := url.Values{}

@@ -113,8 +113,7 @@ func TestForceDeletedMember_ReachesItsPeers(t *testing.T) {
 
 // As on OrbStack, the network drops the answers to pods that have a policy. up says so, and its remedy works.
 func TestUp_ReportsANetworkThatBlocksAllowedTraffic(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	onNode(t, "nft", "add table inet broken; add chain inet broken forward { type filter hook forward priority 0; }; "+
 		"add rule inet broken forward ct direction reply tcp sport 2379 drop")
 	repair := func() { onNode(t, "nft", "add table inet broken; delete table inet broken") }

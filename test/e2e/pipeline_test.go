@@ -40,18 +40,15 @@ func TestPipelineServicesAreTheRunningStack(t *testing.T) {
 }
 
 // TC-018 with the project's own pipeline: lint, unit, integration, build, deploy and smoke of
-// pawskind and the sample apps, with the running stack as services. Jobs that hack/test.sh has
-// already run come from its cache. A second run has nothing to do.
+// pawskind and the sample apps, with the running stack as services. A second run has nothing to do.
 func TestTC018OwnPipelineRuns(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "pipeline")
 	project := ownProject(t)
 	first := pipelineRun(t, project, 0, testsEnvironment()...)
 	jobs := map[string]ci.JobResult{}
 	for _, j := range first.Jobs {
 		require.Equal(t, ci.Success, j.Conclusion, "%s: %s", j.Key, j.Reason)
-		if !strings.HasPrefix(j.Key, "unit") && j.Key != "lint" {
-			require.Empty(t, j.Cached, j.Key)
-		}
+		require.Empty(t, j.Cached, j.Key)
 		jobs[j.Key] = j
 		t.Logf("%-16s %.1fs, cached: %t", j.Key, j.Ended.Sub(j.Started).Seconds(), j.Cached != "")
 	}
@@ -75,8 +72,8 @@ func TestTC018OwnPipelineRuns(t *testing.T) {
 	for _, j := range second.Jobs {
 		require.NotEmpty(t, j.Cached, "%s is served from the cache", j.Key)
 	}
-	t.Logf("all of it: %.1fs, with nothing changed: %.2fs", first.Ended.Sub(first.Started).Seconds(),
-		second.Ended.Sub(second.Started).Seconds())
+	measured(t, "pipeline", first.Ended.Sub(first.Started).Seconds())
+	measured(t, "with nothing changed", second.Ended.Sub(second.Started).Seconds())
 }
 
 // ownProject copies the checkout with an uncommitted change that affects no job.
@@ -92,10 +89,6 @@ func ownProject(t *testing.T) string {
 		content, err := os.ReadFile(filepath.Join(home, name))
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), content, 0o600))
-	}
-	cached := filepath.Join(checkout, ".local/ci")
-	if _, err := os.Stat(cached); err == nil {
-		require.NoError(t, os.CopyFS(filepath.Join(folder, ".local/ci"), os.DirFS(cached)))
 	}
 	return folder
 }
@@ -170,22 +163,15 @@ jobs:
     steps: [{run: echo never}]
 `
 
-// Jobs and services run in containers of both engines. If a tag points to a new image, the job runs
+// Jobs and services run in containers. If a tag points to a new image, the job runs
 // again. A missing image is reported.
 func TestPipelineRunsInContainers(t *testing.T) {
-	in(t, adds)
-	for _, kind := range []string{"docker", "podman"} {
-		t.Run(kind, func(t *testing.T) {
-			e, err := engine.Detect(t.Context(), kind)
-			if err != nil && kind != engineName {
-				t.Skip(err)
-			}
-			require.NoError(t, err)
-			require.NoError(t, noregistry.Base(e, progress.New(t.Output(), progress.Style{Quiet: true})).Provide(t.Context()))
-			runsInContainers(t, kind)
-			runsContainerActions(t, kind)
-		})
-	}
+	in(t, adds, "workday")
+	e, err := engine.Detect(t.Context(), engineName)
+	require.NoError(t, err)
+	require.NoError(t, noregistry.Base(e, progress.New(t.Output(), progress.Style{Quiet: true})).Provide(t.Context()))
+	runsInContainers(t, engineName)
+	runsContainerActions(t, engineName)
 }
 
 // repositoryOf returns a new project in which the files are committed.

@@ -21,7 +21,7 @@ const (
 // A project with a Compose file runs on the highly available databases without a change: with its host names, its
 // login, its init script, and a Redis without a password. Its services see what they see in Docker.
 func TestOwnApplication(t *testing.T) {
-	in(t, apart)
+	in(t, apart, "workday")
 	folder := filepath.Join(home, "shop")
 	require.NoError(t, os.CopyFS(folder, os.DirFS(filepath.Join(checkout, "test/projects/shop"))))
 	compareWithDocker := addReporters(t, filepath.Join(folder, "docker-compose.yml"))
@@ -76,11 +76,7 @@ func TestOwnApplication(t *testing.T) {
 
 // A project without databases of its own starts with one member of each, on ports that pawskind chooses.
 func TestProfileFast_RunsAComposeProject(t *testing.T) {
-	slow(t)
-	if engineName != "docker" {
-		t.Skip("it compares with Docker")
-	}
-	in(t, apart)
+	in(t, apart, "projects")
 	folder := filepath.Join(home, "fast")
 	require.NoError(t, os.Mkdir(folder, 0o755))
 	file := filepath.Join(folder, "compose.yaml")

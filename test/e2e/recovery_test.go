@@ -10,8 +10,7 @@ import (
 
 // TC-039: the procedures of "Manual recovery" in docs/troubleshooting.md.
 func TestTC039ManualRecovery(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	t.Run("no leader is elected", forceFailover)
 	t.Run("a replica cannot follow", func(t *testing.T) {
 		replica := anyReplica(t)
@@ -74,8 +73,7 @@ func restoreRows(t *testing.T) {
 
 // TC-040: the stack recovers after the machine has slept for longer than the leader's lease.
 func TestTC040SleepRecovery(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	before := restarts(t)
 	require.NoError(t, exec.CommandContext(t.Context(), engineName, "pause", node).Run())
 	slept := time.Now()

@@ -12,8 +12,7 @@ import (
 
 // Each database is made to refuse its apps, while its members answer the probes.
 func TestHealth_NamesWhyADatabaseRefusesApps(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	refuses := func(text string, undo func()) {
 		t.Helper()
 		defer healthy(t, 2*time.Minute)

@@ -10,8 +10,7 @@ import (
 
 // If any pod, or all pods of a component at once, are deleted, they are replaced without data loss.
 func TestDeletedPods_AreReplacedWithTheirData(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "rights")
 	conn := database(t)
 	_, err := conn.Exec(t.Context(), "CREATE TABLE IF NOT EXISTS deleted_pods (name text PRIMARY KEY)")
 	require.NoError(t, err)
@@ -68,7 +67,7 @@ func TestOperatorKilled(t *testing.T) {
 
 // A member without its data is replaced: it joins as a new member.
 func TestEtcdMemberIsReplaced(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "rights")
 	member := func() string {
 		for line := range strings.Lines(inPod(t, "etcd-1", "etcdctl", "member", "list")) {
 			if strings.Contains(line, "etcd-3") && strings.Contains(line, "started") {
@@ -114,8 +113,7 @@ func TestPostgresReplica_CopiesLeaderAfterDataLoss(t *testing.T) {
 
 // Without a standby, Patroni would let any client of replication confirm a commit.
 func TestPostgres_OnlyMembersConfirmACommit(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	leader := leaderNow(t)
 	sql := func(query string) string {
 		return inPod(t, leader, "psql", "-AtU", "postgres", "-h", "/run/postgresql", "-c", query)
@@ -145,8 +143,7 @@ mv /data/copy /data/pgdata`
 
 // A replica that was killed between copying the leader and its first start follows the leader.
 func TestPostgresReplica_StartsFromAnUnusedCopy(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	replica := "patroni-1"
 	if leaderNow(t) == replica {
 		replica = "patroni-2"

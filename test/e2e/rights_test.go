@@ -14,7 +14,7 @@ import (
 
 // The operator and the agent have only the rights that they used in the earlier stages.
 func TestRightsAreThoseThatAreUsed(t *testing.T) {
-	in(t, audits)
+	in(t, audits, "rights")
 	granted := rightsOfCluster(t)
 	log := onNode(t, "cat", cluster.AuditLog)
 	for account, exceptions := range rights.Exceptions() {
@@ -27,23 +27,19 @@ func TestRightsAreThoseThatAreUsed(t *testing.T) {
 	}
 }
 
-// No other account of pawskind or an environment tries to exceed its rights.
-func TestOtherAccounts_StayWithinTheirRights(t *testing.T) {
+// No account of pawskind or an environment tries to exceed its rights.
+func TestAccounts_StayWithinTheirRights(t *testing.T) {
 	in(t, audits)
 	granted := rightsOfCluster(t)
 	log := onNode(t, "cat", cluster.AuditLog)
 	users, err := rights.Accounts(strings.NewReader(log))
 	require.NoError(t, err)
-	known := rights.Exceptions()
 	for _, user := range users {
 		parts := strings.Split(user, ":")
 		if len(parts) != 4 || parts[1] != "serviceaccount" {
 			continue
 		}
 		account := rights.Account{Namespace: parts[2], Name: parts[3]}
-		if _, checked := known[account]; checked {
-			continue
-		}
 		did, err := rights.ReadLog(strings.NewReader(log), account)
 		require.NoError(t, err)
 		require.Empty(t, did.Denied, user)

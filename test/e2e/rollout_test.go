@@ -31,8 +31,7 @@ func TestTC017SelectiveRestart(t *testing.T) {
 
 // Members are added and removed without data loss.
 func TestScaling(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "rights")
 	conn := database(t)
 	_, err := conn.Exec(t.Context(), "CREATE TABLE IF NOT EXISTS scaled (n int)")
 	require.NoError(t, err)
@@ -59,7 +58,7 @@ func TestScaling(t *testing.T) {
 
 // A changed setting is rolled out one member at a time, after a switchover.
 func TestRollingChange(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "rights")
 	leader := kubectl(t, "-n", "paws360", "get", "pawsenv", "paws360", "-o", "jsonpath={.status.leader}")
 	promotions, before := len(inspectPostgres(t).History), podIDs(t)
 	patch(t, `{"spec":{"postgres":{"resources":{`+

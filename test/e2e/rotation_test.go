@@ -127,15 +127,10 @@ func requireRotated(t *testing.T, before, after map[string]string) {
 // All secrets are rotated while clients write. No write is lost, no request fails, and no database
 // restarts. The old secrets stay revoked after a change of the leaders.
 func TestEverySecretIsReplacedUnderClients(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "rights")
 	before, pods := secretsNow(t), podIDs(t)
 	result := runDrill(t, "rotate-secrets")
-	// If the clients did not run, their requests time out although the servers are healthy.
-	if still := result.Runs[0].Standstill; still >= drill.NotableStandstill {
-		t.Logf("the clients did not run for %s: try again", still)
-		result = runDrill(t, "rotate-secrets")
-	}
+	measured(t, "standstill of the clients", result.Runs[0].Standstill.Seconds())
 	require.Equal(t, drill.Passed, result.Verdict)
 	for _, tally := range result.Runs[0].Judgement.Tallies {
 		t.Logf("%s over %s: %d acknowledged, %d failed, %d unknown, longest gap %.1f s", tally.System, tally.Route,
@@ -174,8 +169,7 @@ func TestEverySecretIsReplacedUnderClients(t *testing.T) {
 
 // After a rotation was killed halfway, the next command completes it, and so would the operator.
 func TestAnInterruptedRotationIsEnded(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "rights")
 	before := secretsNow(t)
 	rotating := startPawskind(t, "secrets", "rotate", naming.KeyDatabasePassword, naming.KeyRedisPassword, "--yes")
 	previous := filepath.Join(home, ".local/secrets.previous.env")

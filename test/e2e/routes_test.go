@@ -11,9 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // madeByHand is a Compose project with Patroni and Sentinel. Its arguments are an image with psql, one with redis-cli,
@@ -35,17 +34,14 @@ services:
 // The names and ports of a cluster made by hand lead to the same roles as in Docker Compose, also after failovers and
 // after the master has got another name.
 func TestRoutes_LeadToTheirRoles(t *testing.T) {
-	slow(t)
-	in(t, apart)
+	in(t, apart, "projects")
 	const name = "pawskind-e2e-routes"
 	folder := filepath.Join(home, "routes")
 	require.NoError(t, os.MkdirAll(folder, 0o755))
-	e, err := engine.Detect(t.Context(), engineName)
-	require.NoError(t, err)
+	_, withPsql := built.Image(t, images.Postgres(images.DefaultPostgres, false))
+	_, withRedisCLI := built.Image(t, images.Redis)
 	write := func(masterName string) {
-		file := fmt.Appendf(nil, madeByHand,
-			datadir.NewestImage(t.Context(), e, images.Postgres(images.DefaultPostgres, false)),
-			datadir.NewestImage(t.Context(), e, images.Redis), masterName)
+		file := fmt.Appendf(nil, madeByHand, withPsql, withRedisCLI, masterName)
 		require.NoError(t, os.WriteFile(filepath.Join(folder, "compose.yaml"), file, 0o600))
 	}
 	run := func(args ...string) {

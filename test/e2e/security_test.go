@@ -186,19 +186,18 @@ curl -s --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)
 
 // TC-031: attacks are also refused after a switchover.
 func TestNobodyGetsInAfterAFailover(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "rights")
 	leader := leaderNow(t)
 	ok(t, "switchover", "--yes")
 	require.NotEqual(t, leader, leaderNow(t))
 	healthy(t, time.Minute)
-	runAttackMatrix(t)
+	require.Contains(t, mustMake(t, "test-security"), "--- PASS: TestTC031")
 }
 
 // redis.tls is switched on and off without data loss. With TLS, failover and access control work as
 // with plain text.
 func TestRedisByTLSUnderClients(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "operator")
 	const asTheApp = `export REDISCLI_AUTH=$(</run/secrets/paws360/REDIS_PASSWORD)
 tls=(); [ -z "${TLS_DIR:-}" ] || tls=(--tls --cacert "$TLS_DIR/ca.crt")
 exec redis-cli -e --no-auth-warning --user paws360 -h "$POD_NAME.redis" "${tls[@]}" "$@"`

@@ -17,7 +17,7 @@ import (
 // Sentinel keeps the server that it found there. Here the names of two replicas are mixed up, so
 // the Sentinels would promote the wrong one.
 func TestSentinels_CorrectMixedUpReplicas(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "repairs")
 	master := statusField(t, "redisMaster")
 	replicas := slices.DeleteFunc([]string{"redis-1", "redis-2", "redis-3"},
 		func(name string) bool { return name == master })
@@ -32,12 +32,18 @@ func TestSentinels_CorrectMixedUpReplicas(t *testing.T) {
 	restore()
 	healthy(t, time.Minute)
 	for _, sentinel := range []string{"sentinel-1", "sentinel-2", "sentinel-3"} {
-		known := inPod(t, sentinel, "member", "redis", "cli", "-p", "26379", "sentinel", "replicas", "mymaster")
+		known := sentinelCommand(t, sentinel, "replicas", "mymaster")
 		for _, replica := range replicas {
 			_, runID, _ := strings.Cut(inPod(t, replica, "member", "redis", "cli", "info", "server"), "run_id:")
 			require.Regexp(t, `(?s)ip\s+`+replica+`\.\S+\s.*?runid\s+`+runID[:40], known, "%s reached %s", sentinel, replica)
 		}
 	}
+}
+
+// sentinelCommand sends a subcommand of SENTINEL to a pod.
+func sentinelCommand(t *testing.T, pod string, words ...string) string {
+	t.Helper()
+	return inPod(t, pod, append([]string{"member", "redis", "cli", "-p", "26379", "sentinel"}, words...)...)
 }
 
 // overrideDNS lets a host name point to another pod, until the returned function is called.
@@ -85,7 +91,7 @@ func TestStrayRedisReplica_FollowsMasterAgain(t *testing.T) {
 	}
 	inPod(t, replicas[0], "member", "redis", "cli", "replicaof", replicas[1]+".redis.paws360.svc", "6379")
 	for _, sentinel := range []string{"sentinel-1", "sentinel-2", "sentinel-3"} {
-		inPod(t, sentinel, "member", "redis", "cli", "-p", "26379", "sentinel", "reset", "mymaster")
+		sentinelCommand(t, sentinel, "reset", "mymaster")
 	}
 	eventually(t, time.Minute, "it follows the master",
 		func() bool { return strings.HasPrefix(follows(replicas[0]), master+".") })
@@ -94,8 +100,7 @@ func TestStrayRedisReplica_FollowsMasterAgain(t *testing.T) {
 
 // A master that starts again and reaches no Sentinel cannot learn from them that it was replaced.
 func TestReplacedRedisMaster_GetsNoClientsWithoutSentinels(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "repairs")
 	old := statusField(t, "redisMaster")
 	target := strings.Replace(old, "-", "/", 1)
 	ok(t, "chaos", "partition", target, "--yes")

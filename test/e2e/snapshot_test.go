@@ -20,7 +20,7 @@ import (
 // present data, to which undo goes back. Equal data is stored once, but what members write later goes to their own
 // files.
 func TestSnapshot_HasAllDatabasesAtOneInstant(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "workday")
 	conn, redis := database(t), cache(t)
 	_, err := conn.Exec(t.Context(), "CREATE TABLE counts (n int)")
 	require.NoError(t, err)
@@ -106,8 +106,7 @@ func requireSmall(t *testing.T, later, earlier string) {
 
 // Each git branch keeps its own data.
 func TestSnapshot_FollowsTheBranch(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "data")
 	git := func(arguments ...string) {
 		t.Helper()
 		author := []string{"-c", "user.name=a", "-c", "user.email=a@example.org"}
@@ -153,8 +152,7 @@ func TestSnapshot_FollowsTheBranch(t *testing.T) {
 
 // A command that is killed between stopping and starting the databases leaves them stopped for a minute at most.
 func TestExchange_ContinuesAfterAKilledCommand(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "data")
 	ok(t, "snapshot", "save", "any")
 	ok(t, "snapshot", "restore", "any", "--yes") // leaves its script in the node
 	stop := exec.CommandContext(t.Context(), engineName, "exec", node, "bash", "/run/pawskind-exchange.sh", "stop",

@@ -1,9 +1,11 @@
 package e2e
 
 import (
-	"sync"
+	"fmt"
+	"os"
 	"testing"
-	"time"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // stage says what a test does with the stack that the tests share. The stages run in this order.
@@ -18,7 +20,7 @@ const (
 	adds
 	// alone tests run one at a time. They restart members, inject faults, change settings, or need a quiet stack.
 	alone
-	// audits tests judge what the stages before have recorded. Only make test-leaks runs them.
+	// audits tests judge what the stages before have recorded. They run in each slice that has used the stack.
 	audits
 	// ends tests run one at a time. They stop or delete the cluster.
 	ends
@@ -37,19 +39,16 @@ var (
 	turns []turn
 	// running limits how many tests run side by side. With more, members on two cores answer probes too late.
 	running = make(chan struct{}, 3)
-	// firstStart is the result of the command that has created the stack.
-	firstStart *result
-	// prepared is the last stage for which the stack was prepared. preparing guards it and firstStart.
-	prepared  stage
-	preparing sync.Mutex
 )
 
 // in waits for the test's turn in a stage, and provides a healthy stack. It is the first call of each test, so any
-// selection of tests runs, in any order of files.
-func in(t *testing.T, s stage) {
+// selection of tests runs, in any order of files. A slow test names its slice.
+func in(t *testing.T, s stage, slices ...string) {
 	t.Helper()
-	if s == audits && !recording() {
-		t.Skip("checks the whole run: use make test-leaks")
+	if len(slices) > 0 {
+		slice.Of(t, slices...)
+	} else if s != audits {
+		slice.Of(t, slice.Core)
 	}
 	own, position := turn{s, make(chan struct{})}, len(turns)
 	turns = append(turns, own)
@@ -62,48 +61,17 @@ func in(t *testing.T, s stage) {
 	}
 	running <- struct{}{}
 	t.Cleanup(func() { <-running })
+	if s == audits && shared.firstStart == nil && os.Getenv(slice.Variable) != "" {
+		t.Attr(slice.Elsewhere, "those that use the shared stack")
+		t.SkipNow()
+	}
 	if s != apart {
-		prepareStack(t, s)
+		shared.prepare(t, s)
 	}
-	began := time.Now()
-	t.Cleanup(func() { t.Logf("took %.1fs without waiting for its turn", time.Since(began).Seconds()) })
+	t.Attr(slice.Began, "now")
 }
 
-// prepareStack starts the stack if it does not exist, and otherwise waits until it is healthy.
-func prepareStack(t *testing.T, s stage) {
-	t.Helper()
-	preparing.Lock()
-	defer preparing.Unlock()
-	if firstStart == nil {
-		firstStart = new(pawskind(t, "up", "--yes"))
-	}
-	switch {
-	case firstStart.code != 0:
-		t.Fatalf("the stack did not start:\n%s", firstStart.all())
-	case s.sideBySide() && prepared == s: // other tests of the stage run already
-	case !clusterExists(t):
-		ok(t, "up", "--yes")
-	default:
-		healthy(t, 2*time.Minute)
-		eventually(t, time.Minute, "the pods that earlier tests have replaced are gone", func() bool {
-			return kubectl(t, "-n", "paws360", "get", "pods", "-o", "jsonpath={..metadata.deletionTimestamp}") == ""
-		})
-	}
-	prepared = s
-}
-
-// slow leaves a test to make test-faults and make test-leaks: what it checks is rare, and takes long.
-func slow(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("slow: use make test-faults")
-	}
-}
-
-// slowest leaves a test to make test-faults: it takes minutes.
-func slowest(t *testing.T) {
-	t.Helper()
-	if testing.Short() || recording() {
-		t.Skip("slow: use make test-faults")
-	}
+// measured keeps a time beside the machine's load. No test asserts a time; make bench compares them.
+func measured(t *testing.T, what string, seconds float64) {
+	t.Attr(slice.Measured, fmt.Sprintf("%s %.1f s", what, seconds))
 }

@@ -44,8 +44,7 @@ func TestWrongConfigurationIsRefusedWithItsLine(t *testing.T) {
 
 // FR-006: an interrupted start exits with 130, and the next one continues.
 func TestInterruptedStart(t *testing.T) {
-	slowest(t)
-	in(t, apart)
+	in(t, apart, "data")
 	defer ok(t, "reset", "--confirm", "yes-delete-all-data")
 	for _, moment := range []string{"creating the cluster", "applying the environment"} {
 		t.Run(moment, func(t *testing.T) {
@@ -75,7 +74,7 @@ func TestInterruptedStart(t *testing.T) {
 // TC-023: a start that cannot succeed names the member and the cause, and removes what it created. The tests' stack
 // has the same name, so its start shows that nothing is in the way.
 func TestTC023FailedStart(t *testing.T) {
-	in(t, apart)
+	in(t, apart, "workday")
 	folder := filepath.Join(home, "broken") // a project without apps
 	require.NoError(t, os.Mkdir(folder, 0o755))
 	file := filepath.Join(folder, "environment.yaml")
@@ -99,9 +98,10 @@ spec:
 // TC-001: one command creates the cluster and waits until everything is healthy.
 func TestTC001CleanStart(t *testing.T) {
 	in(t, reads)
-	t.Log(firstStart.all())
-	require.Contains(t, firstStart.all(), "All services healthy")
-	for line := range strings.Lines(firstStart.all()) {
+	t.Log(shared.firstStart.all())
+	measured(t, "start with images present", shared.firstStart.took.Seconds())
+	require.Contains(t, shared.firstStart.all(), "All services healthy")
+	for line := range strings.Lines(shared.firstStart.all()) {
 		require.False(t, strings.Contains(line, "ERR_") && !strings.Contains(line, "WARNING"), line)
 	}
 }

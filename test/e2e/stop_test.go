@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,8 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/stack/redis"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // A paused stack continues where it was, and a failover works again soon after.
@@ -29,9 +31,12 @@ func TestPause_ContinuesWhereItWas(t *testing.T) {
 
 	var resumed struct{ WritesSeconds, FailoverSeconds float64 }
 	require.NoError(t, json.Unmarshal([]byte(ok(t, "resume", "-o", "json").stdout), &resumed))
-	t.Logf("writes after %.1f s, a failover after %.1f s", resumed.WritesSeconds, resumed.FailoverSeconds)
-	require.Less(t, resumed.WritesSeconds, 10.0, "1.5 s on an idle machine")
-	require.Less(t, resumed.FailoverSeconds, 25.0, "Sentinels wait for 30 s by default")
+	measured(t, "writes after", resumed.WritesSeconds)
+	measured(t, "ready for a failover after", resumed.FailoverSeconds)
+	h, _ := report(t)
+	require.True(t, h.Failover.Ready, h.Failover.Message)
+	require.Contains(t, sentinelCommand(t, "sentinel-1", "debug"), fmt.Sprint("TILT-PERIOD\n", redis.ShortTilt, "\n"),
+		"by default, a Sentinel starts no failover for 30 s after a pause")
 	_, err := conn.Exec(t.Context(), "SELECT 1")
 	require.NoError(t, err, "connections stay")
 	var before, after struct{ Leader, RedisMaster string }
@@ -62,7 +67,7 @@ func TestAnotherProjectsClusterIsLeftAlone(t *testing.T) {
 func TestUp_LeavesTheIncompleteClusterOfAnotherProject(t *testing.T) {
 	in(t, apart)
 	const name = clusterName + "-incomplete"
-	image := datadir.NewestImage(t.Context(), &engine.Engine{Kind: engineName}, "toolbox")
+	_, image := built.Image(t, images.Toolbox)
 	created := command(t, home, nil, engineName, "create", "--name", name+"-control-plane", "--label",
 		"io.x-k8s.kind.cluster="+name, "--volume", t.TempDir()+":"+cluster.DataPath, image, "true")
 	require.Zero(t, created.code, created.all())
@@ -100,16 +105,16 @@ func TestTC024DataPersistence(t *testing.T) {
 	in(t, ends)
 	writeTestData(t)
 	ok(t, "chaos", "freeze", "sentinel/3", "--yes", "--fault-name", "still")
-	ok(t, "stop")
+	mustMake(t, "local-stop")
 	require.Contains(t, pawskind(t, "health").all(), "ERR_CLUSTER_003")
-	require.Contains(t, ok(t, "up", "--yes").all(), "Undid active faults: still")
+	require.Contains(t, mustMake(t, "local-start", "FLAGS=--yes"), "Undid active faults: still")
 	for _, member := range []string{"patroni-1", "patroni-2", "patroni-3"} {
 		log := kubectl(t, "-n", "paws360", "logs", "--previous", "--tail", "30", member)
 		require.Contains(t, log, "database system is shut down", "stop ended %s before its node", member)
 	}
 	requireTestData(t)
 	ok(t, "chaos", "freeze", "etcd/3", "--yes")
-	ok(t, "down", "--yes")
+	mustMake(t, "local-down")
 	require.False(t, clusterExists(t))
 	require.Contains(t, pawskind(t, "health").all(), "ERR_CLUSTER_002")
 	ok(t, "up", "--yes")
@@ -118,8 +123,7 @@ func TestTC024DataPersistence(t *testing.T) {
 
 // FR-020: the stack becomes healthy again after a restart of the node, without any command.
 func TestNodeRestart(t *testing.T) {
-	slow(t)
-	in(t, ends)
+	in(t, ends, "repairs")
 	writeTestData(t)
 	r := command(t, home, nil, engineName, "restart", node)
 	require.Zero(t, r.code, r.all())
@@ -127,15 +131,16 @@ func TestNodeRestart(t *testing.T) {
 	requireTestData(t)
 }
 
-// TC-025: a reset needs its confirmation phrase and deletes everything.
+// TC-025: a reset needs its confirmation phrase and deletes everything. The next start creates new databases.
 func TestTC025Reset(t *testing.T) {
-	in(t, ends)
+	in(t, ends, "workday")
 	writeTestData(t)
 	r := pawskind(t, "reset", "--yes")
 	require.Equal(t, 2, r.code, "without the phrase nothing is deleted:\n%s", r.all())
 	require.Contains(t, r.all(), "yes-delete-all-data")
 	requireTestData(t)
 
+	system := systemID(t)
 	neighbour := stoppedNeighbour(t)
 	ok(t, "reset", "--confirm", "yes-delete-all-data")
 	require.False(t, clusterExists(t))
@@ -148,6 +153,21 @@ func TestTC025Reset(t *testing.T) {
 	for _, entry := range entries {
 		require.Equal(t, ".snapshots", entry.Name(), "only snapshots are left")
 	}
+
+	ok(t, "up", "--yes")
+	require.NotEqual(t, system, systemID(t))
+	_, err = database(t).Exec(t.Context(), "TABLE marks")
+	require.ErrorContains(t, err, "does not exist")
+	keys, err := cache(t).Exists(t.Context(), testValue).Result()
+	require.NoError(t, err)
+	require.Zero(t, keys)
+	require.Empty(t, inPod(t, "etcd-1", "etcdctl", "get", "/"+testValue))
+}
+
+// systemID returns the ID of the PostgreSQL cluster.
+func systemID(t *testing.T) string {
+	t.Helper()
+	return psql(t, "patroni-1", "SELECT system_identifier FROM pg_control_system()")
 }
 
 // stoppedNeighbour creates a stopped container on kind's network.

@@ -44,8 +44,7 @@ func trace(t *testing.T, id string) cli.FoundTrace {
 // TC-034: one request is followed through the frontend, the backend, PostgreSQL and Redis, whose apps are unchanged.
 // One that waits for a new leader explains itself.
 func TestTC034Tracing(t *testing.T) {
-	slow(t)
-	in(t, alone)
+	in(t, alone, "pipeline")
 	restore := changeConfig(t, "drill: /api/courses", `drill: /api/courses
         env: {OTEL_SDK_DISABLED: "true", OTEL_EXPORTER_OTLP_ENDPOINT: "http://localhost:9"}`) // these must not count
 	defer ok(t, "up") // not in t.Cleanup: by then the test's context has ended, and no command starts

@@ -41,8 +41,7 @@ func requireHealthProblem(t *testing.T, code string) {
 
 // PostgreSQL has no leader without etcd, and recovers by itself once the members of etcd are restarted.
 func TestTroubleshooting_RestartOfHungEtcdMembers(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	defer hang(t, "etcd-2", "etcd")()
 	defer hang(t, "etcd-3", "etcd")()
 	eventually(t, time.Minute, "etcd has no quorum",
@@ -57,8 +56,7 @@ func TestTroubleshooting_RestartOfHungEtcdMembers(t *testing.T) {
 
 // Commits wait while no standby answers, and end once one of them is restarted.
 func TestTroubleshooting_RestartOfAHungStandby(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	leader := leaderNow(t)
 	standbys := slices.DeleteFunc([]string{"patroni-1", "patroni-2", "patroni-3"},
 		func(name string) bool { return name == leader })
@@ -86,8 +84,7 @@ func TestTroubleshooting_RestartOfAHungStandby(t *testing.T) {
 
 // The process that replays WAL hangs. Patroni would resume a replay that is only paused.
 func TestTroubleshooting_RestartOfALaggingReplica(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	replica := anyReplica(t)
 	replay := func(signal string) []string {
 		return []string{"-n", "paws360", "exec", replica, "--", "pkill", signal, "-f", "startup recovering"}
@@ -103,8 +100,7 @@ func TestTroubleshooting_RestartOfALaggingReplica(t *testing.T) {
 }
 
 func TestTroubleshooting_RestartOfAHungSentinel(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	defer hang(t, "sentinel-2", "redis-sentinel")()
 	resume := hang(t, "sentinel-3", "redis-sentinel")
 	defer resume()
@@ -122,8 +118,7 @@ func TestTroubleshooting_RestartOfAHungSentinel(t *testing.T) {
 
 // A fault stays if its agent hangs. A new agent undoes it.
 func TestTroubleshooting_RestartOfAHungAgent(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	ok(t, "chaos", "freeze", "etcd/3", "--yes", "--fault-name", "stays")
 	onNode(t, "pkill", "-STOP", "-x", "agent")
 	defer onNode(t, "pkill", "-CONT", "-x", "agent")
@@ -137,8 +132,7 @@ func TestTroubleshooting_RestartOfAHungAgent(t *testing.T) {
 
 // The command is the one of 'make local-start'.
 func TestTroubleshooting_StartOfAMissingOperator(t *testing.T) {
-	slowest(t)
-	in(t, alone)
+	in(t, alone, "recovery")
 	scale := func(replicas string) {
 		kubectl(t, "-n", "pawskind-system", "scale", "deployment/pawskind-manager", "--replicas="+replicas)
 	}
@@ -152,10 +146,9 @@ func TestTroubleshooting_StartOfAMissingOperator(t *testing.T) {
 
 // On a machine without CAP_SYS_RESOURCE, the runtime that 'make host' installs starts privileged containers.
 func TestTroubleshooting_PrivilegedContainersWithoutSysResource(t *testing.T) {
-	slowest(t)
-	in(t, reads)
+	in(t, reads, "recovery")
 	if engineName != "docker" || !nodeimage.DetectHost(&engine.Engine{}).NoSysResource {
-		t.Skip("this machine has the capability, or Podman")
+		t.Skip("needs a Docker without CAP_SYS_RESOURCE")
 	}
 	image := command(t, home, nil, engineName, "inspect", "--format", "{{.Config.Image}}", node)
 	require.Zero(t, image.code, image.all())

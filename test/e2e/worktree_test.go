@@ -79,8 +79,7 @@ func shopWorktrees(t *testing.T) (first, cart, search worktree) {
 }
 
 func TestWorktrees_RunSideBySide(t *testing.T) {
-	slowest(t)
-	in(t, apart)
+	in(t, apart, "projects")
 	first, cart, search := shopWorktrees(t)
 	for _, w := range []worktree{first, cart, search} {
 		defer func() {

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -15,9 +14,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // scratch starts a server without data and without passwords.
@@ -28,15 +26,7 @@ exec postgres -D /tmp/data -c listen_addresses='*' -c fsync=off -c unix_socket_d
 // startPostgres starts a server from pawskind's own image and returns its address.
 func startPostgres(t *testing.T) string {
 	t.Helper()
-	catalogue := images.Catalogue()
-	name := images.Postgres(images.DefaultPostgres, false)
-	index := slices.IndexFunc(catalogue, func(image images.Image) bool { return image.Name == name })
-	ref, err := images.Ref("../..", catalogue[index])
-	require.NoError(t, err)
-	used, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
-	if err != nil || exec.Command(used.Kind, "image", "inspect", ref).Run() != nil {
-		need.Missing(t, "run make images first")
-	}
+	used, ref := built.Image(t, images.Postgres(images.DefaultPostgres, false))
 	run := func(arguments ...string) string {
 		out, err := exec.Command(used.Kind, arguments...).Output()
 		require.NoError(t, err, "%s %v", used.Kind, arguments)
@@ -52,25 +42,17 @@ func startPostgres(t *testing.T) string {
 	return address
 }
 
-// startFlyway starts Flyway with the packages of Maven's cache, and returns a function that migrates a database.
+// startFlyway starts the Flyway of the sample backend, and returns a function that migrates a database.
 func startFlyway(t *testing.T) func(folder, url, schema string) string {
 	t.Helper()
-	home, err := os.UserHomeDir()
+	file := filepath.Join(t.TempDir(), "classpath")
+	resolved, err := exec.CommandContext(t.Context(), "mvn", "-B", "-q", "-f", "../apps/backend/pom.xml",
+		"dependency:build-classpath", "-Dmdep.outputFile="+file,
+		"-DincludeGroupIds=org.flywaydb,org.postgresql,com.fasterxml.jackson").CombinedOutput()
+	require.NoError(t, err, "%s", resolved)
+	jars, err := os.ReadFile(file)
 	require.NoError(t, err)
-	var jars []string
-	for _, pattern := range []string{
-		"org/flywaydb/flyway-core/*/*.jar", "org/flywaydb/flyway-database-postgresql/*/*.jar",
-		"org/postgresql/postgresql/*/*.jar", "com/fasterxml/jackson/core/*/*/*.jar",
-		"com/fasterxml/jackson/data*/*/*/*.jar",
-	} {
-		found, err := filepath.Glob(filepath.Join(home, ".m2/repository", pattern))
-		require.NoError(t, err)
-		if len(found) == 0 {
-			need.Missing(t, "build the sample backend first, which downloads Flyway: bin/pawskind ci --job unit")
-		}
-		jars = append(jars, found...)
-	}
-	java := exec.CommandContext(t.Context(), "java", "-cp", strings.Join(jars, ":"), "Migrate.java")
+	java := exec.CommandContext(t.Context(), "java", "-cp", string(jars), "Migrate.java")
 	java.Stderr = io.Discard
 	in, err := java.StdinPipe()
 	require.NoError(t, err)

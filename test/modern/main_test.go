@@ -18,6 +18,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // shared is the folder in the machine with all that it gets from outside.
@@ -27,16 +28,14 @@ const shared = "/modern"
 const inside = "PAWSKIND_MODERN_MACHINE"
 
 func TestUsersMachine(t *testing.T) {
-	switch {
-	case os.Getenv(inside) != "":
-		serveRegistry(t, filepath.Join(shared, "registry"))
-		t.Run("Docker", testDocker)
-		t.Run("Podman", testPodman)
-	case os.Getenv("PAWSKIND_TEST_MODERN") != "":
+	slice.Of(t, "modern-1", "modern-2")
+	if os.Getenv(inside) == "" {
 		runInMachine(t)
-	default:
-		t.Skip("takes 20 minutes: run make test-modern")
+		return
 	}
+	serveRegistry(t, filepath.Join(shared, "registry"))
+	t.Run("Docker", testDocker)
+	t.Run("Podman", testPodman)
 }
 
 // runInMachine prepares the machine with this machine's engine, and runs the selected tests in it.
@@ -61,6 +60,8 @@ func runInMachine(t *testing.T) {
 	t.Setenv("PLATFORMS", "linux/"+runtime.GOARCH)
 	mustRun(t, root, "hack/release/build.sh", folder)
 	mustRun(t, root, "go", "build", "-o", folder, "./hack/ocirt")
+	write(t, filepath.Join(folder, slice.File), must(slice.Read()).Render())
+	require.NoError(t, os.Mkdir(filepath.Join(folder, "test/modern"), 0o755))
 	self, err := os.Executable()
 	require.NoError(t, err)
 
@@ -75,7 +76,8 @@ func runInMachine(t *testing.T) {
 		"--cgroupns=private", "--entrypoint=catatonit", machine, "--", "sleep", "2h"))
 	require.NoError(t, e.Run(t.Context(), "cp", folder, name+":"+shared))
 	require.NoError(t, e.Run(t.Context(), "cp", self, name+":"+shared+"/modern.test"))
-	tests := exec.CommandContext(t.Context(), e.Kind, "exec", "--env="+inside+"=1", name, shared+"/modern.test", "-test.v",
+	tests := exec.CommandContext(t.Context(), e.Kind, "exec", "--env="+inside+"=1", "--env="+slice.Variable,
+		"--workdir="+shared+"/test/modern", name, shared+"/modern.test", "-test.v",
 		"-test.run="+flag.Lookup("test.run").Value.String())
 	tests.Stdout, tests.Stderr = t.Output(), t.Output()
 	require.NoError(t, tests.Run(), "PAWSKIND_KEEP=1 keeps the container %s", name)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
 func testDocker(t *testing.T) {
@@ -23,6 +25,7 @@ func testDocker(t *testing.T) {
 
 // A registry that refuses is named, and nothing is compiled. A service for another CPU does not end the start.
 func testRefusals(t *testing.T, u user) {
+	slice.Of(t, "modern-1")
 	p := newProject(t, u, u.home+"/limited")
 	out, err := p.with("PAWSKIND_NODE_IMAGE="+registry+"/"+limitedImage).try(t, "pawskind", "up", "--yes")
 	require.Error(t, err)
@@ -42,6 +45,7 @@ func testRefusals(t *testing.T, u user) {
 // The data is in the project's folder. In the end the node starts before that folder is there, as in WSL2 after a
 // restart of Windows.
 func testUbuntu(t *testing.T, u user) {
+	slice.Of(t, "modern-1")
 	p := newProject(t, u, u.home+"/shop")
 	t.Log(p.pawskind(t, "doctor", "--platform"))
 	p.workDay(t)
@@ -58,6 +62,7 @@ func testUbuntu(t *testing.T, u user) {
 
 // The engine says that it is Docker Desktop, and the project is in a shared folder that ignores owners.
 func testMacOS(t *testing.T, u user) {
+	slice.Of(t, "modern-2")
 	release := string(must(os.ReadFile("/etc/os-release")))
 	write(t, "/etc/os-release", `PRETTY_NAME="Docker Desktop"`+"\n")
 	t.Cleanup(func() { write(t, "/etc/os-release", release) })
@@ -99,6 +104,7 @@ func testMacOS(t *testing.T, u user) {
 
 // On ZFS, kind gives its nodes the snapshotter that this variable chooses.
 func testZFS(t *testing.T, u user) {
+	slice.Of(t, "modern-2")
 	p := newProject(t, u.with("KIND_EXPERIMENTAL_CONTAINERD_SNAPSHOTTER=native"), u.home+"/native")
 	p.up(t, "--profile", "fast")
 	serves(t, builtPort, "built")
@@ -106,6 +112,7 @@ func testZFS(t *testing.T, u user) {
 }
 
 func testPodman(t *testing.T) {
+	slice.Of(t, "modern-1")
 	u := startPodman(t)
 	p := newProject(t, u, u.home+"/fedora")
 	t.Log(p.pawskind(t, "doctor", "--platform"))

@@ -15,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/noregistry"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // patroniConfig is a member of PostgreSQL that finds etcd in its own network.
@@ -35,9 +36,7 @@ postgresql:
 // TC-037: the images of a stack are built for arm64 from their own Dockerfiles, and their servers work. On another
 // processor, QEMU runs them.
 func TestImages_RunOnARM64(t *testing.T) {
-	if os.Getenv("PAWSKIND_TEST_ARM64") == "" {
-		t.Skip("slow: run make test-arm64")
-	}
+	slice.Of(t, "arm64")
 	a := newARM64(t)
 	etcd := a.start(t, images.Etcd, "none", "etcd --data-dir=/tmp/etcd")
 	postgres := a.start(t, images.Postgres(images.DefaultPostgres, false), "container:"+etcd,

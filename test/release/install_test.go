@@ -1,20 +1,19 @@
 package release
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // 'go install' fetches the last commit from the project's git address, for which the checkout stands in. The program
 // knows its version, and starts a stack in an empty folder.
 func TestGoInstall_StartsAStack(t *testing.T) {
-	if os.Getenv("PAWSKIND_TEST_RELEASE") == "" {
-		t.Skip("takes minutes: run make test-release")
-	}
+	slice.Of(t, "release")
 	const module = "github.com/paws360/pawskind"
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 const version = "v1.2.3"
@@ -134,6 +135,7 @@ func TestKrewManifest_NamesAllArchives(t *testing.T) {
 
 // krew itself checks the manifest, the archive's checksum and its contents.
 func TestKrew_InstallsThePlugin(t *testing.T) {
+	slice.Of(t, "release") // it compiles krew
 	folder, downloads := release(t)
 	krew := strings.TrimSpace(run(t, "../..", "go", "tool", "-modfile=hack/release/go.mod", "-n", "krew"))
 	t.Setenv("KREW_NO_UPGRADE_CHECK", "1")

@@ -17,12 +17,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/cli"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 func TestReleaseWorkflow_PublishesAWorkingStack(t *testing.T) {
-	if os.Getenv("PAWSKIND_TEST_RELEASE") == "" {
-		t.Skip("takes minutes: run make test-release")
-	}
+	slice.Of(t, "release")
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	registry := serveRegistry(t, root)

@@ -11,14 +11,13 @@ import (
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // Two builds of the same sources have the same tag and the same files, except those with a known
 // cause.
 func TestImagesBuiltTwiceAreTheSame(t *testing.T) {
-	if os.Getenv("PAWSKIND_BUILD_TWICE") == "" {
-		t.Skip("takes minutes: make test-images")
-	}
+	slice.Of(t, "images")
 	folder, err := filepath.Abs(root)
 	require.NoError(t, err)
 	used, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))

@@ -18,19 +18,18 @@ import (
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/pki"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // releases are the commits that users had.
 var releases = []string{"928f591", "b9cb039", "9042965", "6bee3c8"}
 
 func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
-	if os.Getenv("PAWSKIND_TEST_UPGRADE") == "" {
-		t.Skip("takes over an hour the first time: run make test-upgrade")
-	}
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	for _, commit := range releases {
 		t.Run(commit, func(t *testing.T) {
+			slice.Of(t, "from-"+commit)
 			old := filepath.Join(t.TempDir(), "pawskind")
 			run(t, root, "git", "worktree", "add", "--detach", old, commit)
 			t.Cleanup(func() { run(t, root, "git", "worktree", "remove", "--force", old) })

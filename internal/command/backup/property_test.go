@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // generator fills a server with random roles, databases and objects.
@@ -105,13 +106,19 @@ func (s server) catalogue() string {
 }
 
 // What goes in comes out: of a new server, of the same one after changes, and of a newer version. SEEDS=20 tries more
-// servers; make test-upgrade does.
+// servers.
 func TestRestore_GivesBackWhatWasSaved(t *testing.T) {
 	t.Parallel()
 	seeds, _ := strconv.Atoi(os.Getenv("SEEDS"))
-	for seed := range uint64(max(seeds, 1)) {
+	for seed := range uint64(max(seeds, 10)) {
 		for _, from := range []string{images.DefaultPostgres, "15"} {
 			t.Run(fmt.Sprintf("seed %d from %s", seed, from), func(t *testing.T) {
+				if seed == 0 && from == images.DefaultPostgres {
+					slice.Of(t, slice.Core)
+				} else {
+					slice.Of(t, "restores")
+				}
+				t.Parallel()
 				source := startPostgres(t, from)
 				(&generator{Rand: rand.New(rand.NewPCG(seed, uint64(from[1])))}).fill(source)
 				want, b := source.catalogue(), source.save("shop")

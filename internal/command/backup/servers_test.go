@@ -2,17 +2,14 @@ package backup
 
 import (
 	"context"
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/scratch"
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // server is a PostgreSQL server in a container, with the user and the database shop.
@@ -24,14 +21,7 @@ type server struct {
 
 func startPostgres(t *testing.T, version string) server {
 	t.Helper()
-	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
-	if err != nil {
-		need.Missing(t, "there is no container engine")
-	}
-	ref := datadir.NewestImage(t.Context(), e, images.Postgres(version, false))
-	if ref == "" {
-		t.Skip("run pawskind images build " + images.Postgres(version, false))
-	}
+	e, ref := built.Image(t, images.Postgres(version, false))
 	p, err := scratch.NewPostgres(t.Context(), scratch.Image{Engine: e, Ref: ref, Project: t.Name()}, "en_US.UTF-8")
 	require.NoError(t, err)
 	t.Cleanup(p.Close)

@@ -14,7 +14,7 @@ import (
 // All users of a machine can read the arguments of its processes.
 func TestBrowse_KeepsTheLinkOutOfTheArguments(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("it replaces xdg-open")
+		t.Skip("needs Linux: it replaces xdg-open")
 	}
 	const link = "http://127.0.0.1:7360/open?key=SECRET"
 	folder := t.TempDir()

@@ -26,10 +26,13 @@ func TestRun_ReturnsTheStatusAndAllLines(t *testing.T) {
 
 func TestRun_StopsWhatTheCommandStarted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	began := time.Now()
-	process := Process{Args: []string{"sh", "-c", "sleep 60 & echo started; wait"}, Line: func(string) { cancel() }}
+	var lines []string
+	process := Process{Args: []string{"sh", "-c", "(sleep 60 && echo slept) & echo started; wait"}, Line: func(s string) {
+		lines = append(lines, s)
+		cancel()
+	}}
 	require.NoError(t, process.Run(ctx))
-	require.Less(t, time.Since(began), 50*time.Second, "it does not wait for the sleep")
+	require.NotContains(t, lines, "slept")
 }
 
 // The test binary runs a command as pawskind does, and is killed.

@@ -155,7 +155,7 @@ func TestCheckHost_AcceptsAnInstalledAndStartedEngine(t *testing.T) {
 // A user of the group docker may use the engine, but only after the next login.
 func TestCheckHost_AcceptsAMemberOfTheEnginesGroup(t *testing.T) {
 	if os.Geteuid() != 0 {
-		t.Skip("only root can run the docker command as another user")
+		t.Skip("needs root, to run the docker command as another user")
 	}
 	const user, group = 65534, 4242
 	socket := socketOfEngine(t)

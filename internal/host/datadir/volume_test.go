@@ -16,7 +16,7 @@ import (
 func inVolume(t *testing.T) (p Place, volume string, e enginetest.Fake) {
 	t.Helper()
 	if runtime.GOOS != "linux" {
-		t.Skip("the scripts run in a container, with GNU tools")
+		t.Skip("needs Linux: the scripts run in a container, with GNU tools")
 	}
 	volume = filepath.Join(t.TempDir(), "volume")
 	require.NoError(t, os.Mkdir(volume, 0o755))

@@ -97,7 +97,7 @@ func TestStream_ProtectsCommandsThatMustEndFromCtrlC(t *testing.T) {
 	group := func(ctx context.Context) string {
 		out, err := (&Engine{Kind: "sh"}).Output(ctx, "-c", "cut -d ' ' -f 5 /proc/self/stat")
 		if err != nil {
-			t.Skip("the test reads /proc")
+			t.Skip("needs Linux: it reads /proc")
 		}
 		return strings.TrimSpace(string(out))
 	}

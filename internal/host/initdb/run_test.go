@@ -2,31 +2,21 @@ package initdb
 
 import (
 	"bytes"
-	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/stack/patroni"
-	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // runInImage runs scripts in PostgreSQL's image, after a command in their folder. It returns their order.
 func runInImage(t *testing.T, scripts map[string]string, before string) (order, settings []string, err error) {
 	t.Helper()
-	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
-	if err != nil {
-		need.Missing(t, "there is no container engine")
-	}
-	ref := datadir.NewestImage(t.Context(), e, images.Postgres(images.DefaultPostgres, false))
-	if ref == "" {
-		t.Skip("run make images first")
-	}
+	e, ref := built.Image(t, images.Postgres(images.DefaultPostgres, false))
 	s := Scripts{database: project.Database{User: "postgres", Name: "shop", InlineScripts: map[string][]byte{}}}
 	for name, content := range scripts {
 		s.database.InlineScripts[patroni.InitFolder+"/"+name] = []byte(content)

@@ -118,7 +118,7 @@ func TestSetting_Variable(t *testing.T) {
 // images and folders.
 func TestLoad_RefusesFilesOfOtherUsers(t *testing.T) {
 	if os.Geteuid() != 0 {
-		t.Skip("only root can give files away")
+		t.Skip("needs root, to give files away")
 	}
 	folder := t.TempDir()
 	file := filepath.Join(folder, File)

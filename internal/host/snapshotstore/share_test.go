@@ -13,7 +13,7 @@ import (
 
 func TestShareScript_StoresEqualFilesOnceAndRestoresThemApart(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("the scripts run in a container, with GNU tools")
+		t.Skip("needs Linux: the scripts run in a container, with GNU tools")
 	}
 	store := t.TempDir()
 	write := func(name, text string) {

@@ -16,7 +16,7 @@ import (
 
 func TestCopyScript_IncludesWhatChangesMeanwhile(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("the script runs in a container, with GNU tools")
+		t.Skip("needs Linux: the script runs in a container, with GNU tools")
 	}
 	data, saved := t.TempDir(), t.TempDir()
 	const wal = "shop/data-patroni-1/pgdata/pg_wal/00000001000000000000000"

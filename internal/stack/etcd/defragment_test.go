@@ -2,7 +2,6 @@ package etcd
 
 import (
 	"context"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -12,10 +11,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/built"
 )
 
 func TestFragmented_OneMemberAtATimeTheLeaderLast(t *testing.T) {
@@ -53,14 +50,7 @@ func TestFull(t *testing.T) {
 // smallEtcd starts an etcd whose file is full at 10 MB.
 func smallEtcd(t *testing.T) *clientv3.Client {
 	t.Helper()
-	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
-	if err != nil {
-		need.Missing(t, "there is no container engine")
-	}
-	image := datadir.NewestImage(t.Context(), e, images.Etcd)
-	if image == "" {
-		t.Skip("run make images first")
-	}
+	e, image := built.Image(t, images.Etcd)
 	out, err := e.Output(t.Context(), "run", "--detach", "--rm", "--pull=never", "--publish=127.0.0.1::2379", image,
 		"etcd", "--data-dir=/tmp/data", "--quota-backend-bytes=10000000",
 		"--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://127.0.0.1:2379")

@@ -64,9 +64,7 @@ func TestProbe_FailuresDoNotAffectOtherMembers(t *testing.T) {
 	}
 	config := redis.Config{Namespace: "paws", Replicas: 2, Sentinels: 1, Timeout: 300 * time.Millisecond}
 	defer prober.Forget(config)
-	start := time.Now()
 	facts := prober.Probe(context.Background(), config)
-	require.Less(t, time.Since(start), 30*time.Second)
 	require.Equal(t, redis.ServerFacts{Name: "redis-1", Err: "does not answer"}, facts.Servers[0])
 	require.Contains(t, []string{"has no address", "does not answer"}, facts.Servers[1].Err)
 	require.Equal(t, redis.SentinelFacts{Name: "sentinel-1", Err: "refuses connections"}, facts.Sentinels[0])

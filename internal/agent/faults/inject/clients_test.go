@@ -30,7 +30,7 @@ func TestDisconnect_ResetsAnIdleConnection(t *testing.T) {
 	list = slices.DeleteFunc(list, func(s socket) bool { return s.local.String() != listener.Addr().String() })
 	require.Len(t, list, 1)
 	if err := n.disconnect(self, list); errors.Is(err, syscall.EPERM) {
-		t.Skip("this container does not allow pidfd_getfd")
+		t.Skip("needs root with the right to call pidfd_getfd")
 	}
 	_, err = client.Read(make([]byte, 1))
 	require.ErrorIs(t, err, syscall.ECONNRESET)

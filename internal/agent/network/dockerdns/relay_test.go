@@ -51,7 +51,7 @@ func inPod(t *testing.T, do func(network *os.File)) {
 
 func TestRelay_AnswersWhereDockerDoes(t *testing.T) {
 	if os.Getuid() != 0 {
-		t.Skip("needs the right to create networks")
+		t.Skip("needs root, to create networks")
 	}
 	server, err := net.ListenPacket("udp4", "127.0.0.1:0")
 	require.NoError(t, err)

@@ -15,7 +15,7 @@ import (
 func run(t *testing.T, script, data string, programs map[string]string) (string, error) {
 	t.Helper()
 	if runtime.GOOS != "linux" {
-		t.Skip("the script runs in a container, with GNU tools")
+		t.Skip("needs Linux: the script runs in a container, with GNU tools")
 	}
 	bin, work := t.TempDir(), filepath.Join(t.TempDir(), "server")
 	for name, text := range programs {

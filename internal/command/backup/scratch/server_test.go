@@ -2,7 +2,6 @@ package scratch
 
 import (
 	"bytes"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -11,22 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
-	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
-	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/built"
 )
 
 func imageOf(t *testing.T, name string) Image {
 	t.Helper()
-	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
-	if err != nil {
-		need.Missing(t, "there is no container engine")
-	}
-	ref := datadir.NewestImage(t.Context(), e, name)
-	if ref == "" {
-		t.Skip("run make images first")
-	}
+	e, ref := built.Image(t, name)
 	return Image{Engine: e, Ref: ref, Project: t.Name()}
 }
 

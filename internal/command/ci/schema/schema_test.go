@@ -92,7 +92,7 @@ func TestWorkflow(t *testing.T) {
 func TestSchema_HasTheKeysOfGitHubs(t *testing.T) {
 	file := os.Getenv("PAWSKIND_WORKFLOW_SCHEMA")
 	if file == "" {
-		t.Skip("make audit PART=workflows runs it")
+		t.Skip("needs the newest schema of GitHub, which make audit PART=workflows fetches")
 	}
 	content, err := os.ReadFile(file)
 	require.NoError(t, err)

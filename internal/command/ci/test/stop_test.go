@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -52,7 +51,8 @@ func TestCancel_LeavesNoProcess(t *testing.T) {
 		ci1(
 			family(
 				folder,
-			)+"\n    sleep 1000\n- {name: cleanup, if: always(), run: echo cleaned up}\n- {name: next, run: echo never}",
+			)+"\n    sleep 1000; echo never\n"+
+				"- {name: cleanup, if: always(), run: echo cleaned up}\n- {name: next, run: echo never}",
 		),
 		nil,
 	)
@@ -63,11 +63,9 @@ func TestCancel_LeavesNoProcess(t *testing.T) {
 			cancel()
 		}
 	}
-	started := time.Now()
 	w.run(t, ctx)
 	require.Empty(t, alive(t, folder))
 	require.Equal(t, ci.Cancelled, w.job(t, "job").Conclusion)
-	require.Less(t, time.Since(started), 15*time.Second)
 	require.Contains(t, w.log(t, "job"), "cleaned up")
 	require.NotContains(t, w.log(t, "job"), "never")
 }

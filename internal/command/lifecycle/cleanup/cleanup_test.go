@@ -51,7 +51,7 @@ func TestSizes_LeavesFilesOfTheStoreOut(t *testing.T) {
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(folder, ".snapshots/shop/.gitignore"), nil, 0o600))
 	if runtime.GOOS != "linux" {
-		t.Skip("the script runs in a container, with GNU tools")
+		t.Skip("needs Linux: the script runs in a container, with GNU tools")
 	}
 	t.Chdir(folder)
 	out, err := exec.Command("bash", "-c", sizes).Output()

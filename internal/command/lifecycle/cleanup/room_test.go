@@ -19,7 +19,7 @@ import (
 func TestRemove_MakesRoomForAStart(t *testing.T) {
 	disk := t.TempDir()
 	if err := syscall.Mount("tmpfs", disk, "tmpfs", 0, "size=2040m"); err != nil {
-		t.Skip("the test needs a disk of its own: ", err)
+		t.Skip("needs root, to mount a disk: ", err)
 	}
 	t.Cleanup(func() { require.NoError(t, syscall.Unmount(disk, syscall.MNT_DETACH)) })
 	programs := t.TempDir()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/test/need"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // fixture is an application with what its image must be like.
@@ -170,8 +170,10 @@ func TestEnsure_BuildsImagesThatRun(t *testing.T) {
 	}
 	for name, f := range fixtures {
 		t.Run(name, func(t *testing.T) {
-			if f.slow && os.Getenv("PAWSKIND_BUILD_ALL") == "" {
-				t.Skip("make test-images runs it")
+			if f.slow {
+				slice.Of(t, "images")
+			} else {
+				slice.Of(t, slice.Core)
 			}
 			b := &Builder{
 				Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),
@@ -253,7 +255,7 @@ func TestEnsure_TrustsTheHostInEachStage(t *testing.T) {
 		need.Missing(t, "no container engine: ", err)
 	}
 	if bundle, err := hostBundle(); err != nil || bundle == nil {
-		t.Skip("this machine has only public certificates: ", err)
+		t.Skip("the machine has only public certificates: ", err)
 	}
 	b := &Builder{
 		Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),

@@ -1,0 +1,96 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/paws360/pawskind/test/slice"
+)
+
+// results is the folder with the log and the times of each suite's last run.
+const results = ".local/tests"
+
+// suite is one call of go test.
+type suite struct {
+	// name is that of its files, and choice the value of slice.Variable, which selects rows.
+	name, choice string
+	rows         []slice.Row
+	arguments    []string
+}
+
+// runTarget runs the tests of the chosen slice, or those of all slices of a make target.
+func runTarget(ctx context.Context, ledger slice.Ledger, target string, flags []string) error {
+	choice := cmp.Or(os.Getenv(slice.Variable), target)
+	rows := ledger.Select(choice)
+	if len(rows) == 0 || rows[0].Target != target {
+		return fmt.Errorf("%s has no slice %s for make %s", slice.File, choice, target)
+	}
+	timeout := "-timeout=0" // RUNS can repeat tests for any time
+	if choice != target {
+		timeout = "-timeout=75m"
+	}
+	var failures error
+	sameTests := func(a, b slice.Row) bool { return a.Arguments == b.Arguments }
+	for _, row := range slices.CompactFunc(slices.Clone(rows), sameTests) {
+		arguments := slices.Concat([]string{"-count=1", timeout}, strings.Fields(row.Arguments), flags)
+		failures = errors.Join(failures, goTest(ctx, suite{fileName(row), choice, rows, arguments}))
+	}
+	return failures
+}
+
+func fileName(row slice.Row) string { return fmt.Sprintf("%02d-%s", row.Number, row.Name) }
+
+func timesFile(name string) string { return filepath.Join(results, name+".tsv") }
+
+// goTest runs a suite and judges its events.
+func goTest(ctx context.Context, s suite) error {
+	if err := os.MkdirAll(results, 0o700); err != nil {
+		return err
+	}
+	log, err := os.Create(filepath.Join(results, s.name+".log"))
+	if err != nil {
+		return err
+	}
+	defer func() { _ = log.Close() }()
+	times, err := os.Create(timesFile(s.name))
+	if err != nil {
+		return err
+	}
+	defer func() { _ = times.Close() }()
+	fmt.Printf("The output of the tests goes to %s, their times to %s.\n", log.Name(), times.Name())
+
+	command := exec.CommandContext(ctx, "go", append([]string{"test", "-json", "-vet=off"}, s.arguments...)...)
+	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
+	command.Env = append(os.Environ(), slice.Variable+"="+s.choice)
+	command.Stderr = os.Stderr
+	out, err := command.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	if err := command.Start(); err != nil {
+		return err
+	}
+	r := newReport(s.rows, os.Stdout, times)
+	for events := json.NewDecoder(out); err == nil && events.More(); {
+		var e event
+		err = events.Decode(&e)
+		fmt.Fprint(log, e.Output)
+		if ctx.Err() == nil { // an interruption fails the running tests
+			r.add(e)
+		}
+	}
+	_, _ = io.Copy(log, out) // the rest, if it is not JSON
+	if err := cmp.Or(r.verdict(), command.Wait(), err); err != nil || ctx.Err() != nil {
+		return fmt.Errorf("%s: %w", s.name, cmp.Or(context.Cause(ctx), err))
+	}
+	return nil
+}
