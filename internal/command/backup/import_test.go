@@ -67,6 +67,22 @@ func TestImport_ReadsAllFormatsOfPgDump(t *testing.T) {
 	}
 }
 
+func TestImportProblem_SaysHowToLeaveOutAMissingExtension(t *testing.T) {
+	t.Parallel()
+	s := startPostgres(t, images.DefaultPostgres)
+	s.sql("shop", "CREATE TABLE items ()", "CREATE EXTENSION hstore",
+		"UPDATE pg_extension SET extname = 'pg_cron' WHERE extname = 'hstore'")
+	importInto := func(database string, flags ...string) error {
+		var dump bytes.Buffer
+		command := append([]string{"pg_dump", "--host=" + s.Socket, "--username=postgres", "--dbname=shop"}, flags...)
+		require.NoError(t, s.Run(t.Context(), nil, &dump, command...))
+		return s.scratch.Import(t.Context(), database, &dump)
+	}
+	const flag = "--exclude-extension=pg_cron"
+	require.ErrorContains(t, importProblem(importInto("whole")), flag)
+	require.NoError(t, importInto("without", flag))
+}
+
 func TestImportDump_RefusesUnreadableDumpsOfRedisByName(t *testing.T) {
 	for header, name := range map[string]string{"VALKEY080\xfa": "Valkey 9", "REDIS0013\xfa": "newer Redis"} {
 		require.ErrorContains(t, Keeper{}.importDump(t.Context(), bufio.NewReader(strings.NewReader(header)), nil), name)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"os"
+	"regexp"
 	"strconv"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
@@ -57,9 +58,21 @@ func (k Keeper) openFile(ctx context.Context, path string) (*Opened, error) {
 	opened := &Opened{temporary: folder}
 	if opened.Draft, err = k.read(ctx, path, folder); err != nil {
 		opened.Close()
-		return nil, problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
+		return nil, importProblem(err)
 	}
 	return opened, nil
+}
+
+var missingExtension = regexp.MustCompile(`extension "([\w-]+)" is not available`)
+
+// importProblem returns the problem of a dump that was not read, with a remedy for an extension that the image lacks.
+func importProblem(err error) error {
+	p := problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
+	if match := missingExtension.FindStringSubmatch(err.Error()); match != nil {
+		return p.Do("Leave it out, with pg_dump 17 or newer: --exclude-extension=%s. "+
+			"Or run the database from its own image: databases: {SERVICE: image} in pawskind.yaml", match[1])
+	}
+	return p
 }
 
 // checkVersion returns an error if a dump is of a newer PostgreSQL than the environment's, which could not read it.
