@@ -27,7 +27,8 @@ type RedisParametersSpec struct {
 	// +optional
 	NotifyKeyspaceEvents string `json:"notifyKeyspaceEvents,omitempty"`
 
-	// MaxmemoryPolicy says which keys are deleted when the memory is full.
+	// MaxmemoryPolicy says which keys are deleted when the memory is full. Without it, that is volatile-lru: keys
+	// with a time to live, also locks. The Redis of a Compose file gets noeviction.
 	// +kubebuilder:validation:Enum=noeviction;allkeys-lru;allkeys-lfu;allkeys-random;volatile-lru;volatile-lfu;volatile-random;volatile-ttl
 	// +optional
 	MaxmemoryPolicy string `json:"maxmemoryPolicy,omitempty"`

@@ -145,6 +145,11 @@ func TestTC016Migrations(t *testing.T) {
 	r := pawskind(t, "migrate")
 	require.Equal(t, 1, r.code)
 	require.Contains(t, r.stderr, "V3__add_rooms.sql:3: ")
+	const sequence = "pg_get_serial_sequence('courses', 'id')"
+	write("SELECT setval(" + sequence + ", 1);\n") // no rollback undoes it
+	ok(t, "migrate", "--dry-run")
+	require.Equal(t, "t\n", ok(t, "psql", "--", "-Atc", "SELECT nextval("+sequence+") > max(id) FROM courses").stdout)
+
 	write("CREATE TABLE rooms (id int);\nALTER TABLE courses ADD room int;\n")
 	open, err := database(t).Begin(t.Context())
 	require.NoError(t, err)
@@ -158,6 +163,7 @@ func TestTC016Migrations(t *testing.T) {
 	require.Contains(t, trial, "creates rooms")
 	require.Contains(t, trial, "AccessExclusive blocks reads and writes of courses")
 	r = ok(t, "migrate")
+	measured(t, "migration", r.took.Seconds())
 	require.Contains(t, r.stdout, "On the replicas: patroni-")
 	require.NotContains(t, r.stdout, "late")
 

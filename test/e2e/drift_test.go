@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -85,4 +86,32 @@ func TestTC009EnvironmentComparison(t *testing.T) {
 	require.Equal(t, 1, pawskind(t, "diff", "staging", "--fail-on", "critical").code)
 	require.Contains(t, ok(t, "diff", "staging", "--fix", "--yes").stdout, "0 critical, 0 warning, 0 info")
 	require.Equal(t, "12MB", inPod(t, leader, "psql", "-AtU", "postgres", "-h", "/run/postgresql", "-c", "SHOW work_mem"))
+}
+
+// FR-014: the semantic mode compares what drills have measured, here and in the target's description.
+func TestDiff_ComparesTheResultsOfDrills(t *testing.T) {
+	in(t, alone, "data")
+	ok(t, "drill", "switchover", "--runs", "4", "--yes")
+	ok(t, "diff", "lock", "--name", "staging")
+	file := filepath.Join(home, parity.LockFile)
+	defer func() { require.NoError(t, os.Remove(file)) }()
+	compare := func(mode string) result {
+		return pawskind(t, "diff", "staging", "--mode", mode, "--fail-on", "critical")
+	}
+	r := compare("semantic")
+	require.Zero(t, r.code, r.all())
+
+	lock, err := os.ReadFile(file)
+	require.NoError(t, err)
+	nothingLost := regexp.MustCompile(`(switchover/lostWrites:)(\s+- 0){4,}`)
+	require.Regexp(t, nothingLost, string(lock))
+	require.NoError(t, os.WriteFile(file, nothingLost.ReplaceAll(lock, []byte("$1 [7, 9, 8, 12]")), 0o644))
+	r = compare("semantic")
+	require.Equal(t, 1, r.code, r.all())
+	require.Contains(t, r.stdout, "behaviour.switchover/lostWrites")
+	for _, mode := range []string{"structural", "runtime"} {
+		r = compare(mode)
+		require.Contains(t, r.stdout, "0 critical", mode)
+		require.NotContains(t, r.stdout, "behaviour.", mode)
+	}
 }

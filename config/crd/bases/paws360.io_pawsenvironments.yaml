@@ -1459,8 +1459,9 @@ spec:
                         minimum: 1
                         type: integer
                       maxmemoryPolicy:
-                        description: MaxmemoryPolicy says which keys are deleted when
-                          the memory is full.
+                        description: |-
+                          MaxmemoryPolicy says which keys are deleted when the memory is full. Without it, that is volatile-lru: keys
+                          with a time to live, also locks. The Redis of a Compose file gets noeviction.
                         enum:
                         - noeviction
                         - allkeys-lru

@@ -47,9 +47,9 @@ func Delete(ctx context.Context, e *engine.Engine, folder string) error {
 		Do("Run: sudo rm -rf %s", folder)
 }
 
-// ImageWithShell returns a local image that contains find, or an empty string.
+// ImageWithShell returns a local image with bash and GNU's file tools, or an empty string. That of any release does.
 func ImageWithShell(ctx context.Context, e *engine.Engine) string {
-	return cmp.Or(NewestImage(ctx, e, images.Redis), NewestImage(ctx, e, images.Etcd))
+	return cmp.Or(newestImage(ctx, e, images.Redis), newestImage(ctx, e, images.Etcd))
 }
 
 // anyShell also takes the image of the nodes, which is all that a prune leaves beside a running cluster.
@@ -57,11 +57,11 @@ func anyShell(ctx context.Context, e *engine.Engine) string {
 	if image := ImageWithShell(ctx, e); image != "" {
 		return image
 	}
-	return NewestImage(ctx, e, "node-with-images")
+	return newestImage(ctx, e, "node-with-images")
 }
 
-// NewestImage returns the newest local image of the catalogue's image with this name, or an empty string.
-func NewestImage(ctx context.Context, e *engine.Engine, name string) string {
+// newestImage returns the newest local image of the catalogue's image with this name, or an empty string.
+func newestImage(ctx context.Context, e *engine.Engine, name string) string {
 	out, _ := e.Output(ctx, "image", "ls", "--format", "{{.Repository}}:{{.Tag}}",
 		"--filter", "reference="+images.Repository(name))
 	image, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")

@@ -11,7 +11,8 @@ type RedisParametersSpecApplyConfiguration struct {
 	Databases *int32 `json:"databases,omitempty"`
 	// NotifyKeyspaceEvents says which changes of keys are published, such as Ex.
 	NotifyKeyspaceEvents *string `json:"notifyKeyspaceEvents,omitempty"`
-	// MaxmemoryPolicy says which keys are deleted when the memory is full.
+	// MaxmemoryPolicy says which keys are deleted when the memory is full. Without it, that is volatile-lru: keys
+	// with a time to live, also locks. The Redis of a Compose file gets noeviction.
 	MaxmemoryPolicy *string `json:"maxmemoryPolicy,omitempty"`
 }
 
