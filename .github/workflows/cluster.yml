@@ -1,4 +1,4 @@
-# The tests on a real cluster: too long for every push. The slow ones run at night.
+# The tests on a real cluster: too long for every push. Each slice of the slow ones runs at night.
 name: cluster
 on:
   schedule:
@@ -14,39 +14,35 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          fetch-depth: 0 # slices build the releases
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: go.mod
-      - run: .ci/run
-  slow:
+      - run: sudo -E env "PATH=$PATH" .ci/run # slices install packages
+  ledger:
     if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 5
+    outputs:
+      slices: ${{ steps.read.outputs.slices }}
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - id: read
+        run: echo "slices=[$(tail -n +3 test/ledger.tsv | cut -f 1 | paste -sd ,)]" >> "$GITHUB_OUTPUT"
+  slice:
+    needs: ledger
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        target:
-          - test-faults
-          - test-leaks
-          - test-defects
-          - test-upgrade
-          - test-cluster
-          - test-images
-          - test-release
-          - test-unit
-          - local-start test-security
-        include: # they install packages or start a virtual machine
-          - {target: test-podman, as: sudo -E env "PATH=$PATH"}
-          - {target: test-modern, as: sudo -E env "PATH=$PATH"}
-          - {target: test-arm64, as: sudo -E env "PATH=$PATH"}
-          - {target: test-cgroup2, as: sudo -E env "PATH=$PATH", packages: qemu-system-x86}
+        slice: ${{ fromJSON(needs.ledger.outputs.slices) }}
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
-          fetch-depth: 0 # test-upgrade builds the releases
+          fetch-depth: 0
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: go.mod
-      - if: matrix.packages
-        run: sudo apt-get update && sudo apt-get install -y ${{ matrix.packages }}
-      - run: ${{ matrix.as }} make host ${{ matrix.target }}
+      - run: sudo -E env "PATH=$PATH" make test-slice SLICE=${{ matrix.slice }}

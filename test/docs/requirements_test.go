@@ -32,6 +32,11 @@ func numbers() []string {
 	count("NFR-MAINT", 2)
 	count("SC", 12)
 	count("TC", 40)
+	count("EC", 10)
+	count("TA", 5)
+	for n := range 20 { // five stories with four scenarios each
+		list = append(list, fmt.Sprintf("US-%d.%d", n/4+1, n%4+1))
+	}
 	return list
 }
 
@@ -41,7 +46,7 @@ type row struct {
 	tests                 []string
 }
 
-var numbered = regexp.MustCompile(`^(FR|NFR-[A-Z]+|SC|TC)-\d{3}a?$`)
+var numbered = regexp.MustCompile(`^(FR|NFR-[A-Z]+|SC|TC|EC|TA|US)-[\d.]{3}a?$`)
 
 func rows(t *testing.T) []row {
 	t.Helper()
@@ -92,11 +97,14 @@ func TestEveryRequirementIsListedOnce(t *testing.T) {
 
 func TestRequirementsSayTheirState(t *testing.T) {
 	for _, r := range rows(t) {
-		require.Contains(t, []string{"done", "partly", "not yet", "cannot be tested here"}, r.state, r.number)
+		require.Contains(t, []string{"done", "partly", "cannot be tested here"}, r.state, r.number)
 		require.NotEmpty(t, r.answer, r.number)
 		switch r.state {
 		case "done":
 			require.NotEmpty(t, r.tests, "%s is done, but has no test", r.number)
+			require.NotContains(t, r.answer, "Missing: ", r.number)
+		case "partly":
+			require.Contains(t, r.answer, ". Missing: ", r.number)
 		case "cannot be tested here":
 			require.Contains(t, r.answer, ". Tried: ", r.number)
 		}

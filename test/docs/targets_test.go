@@ -2,6 +2,7 @@ package docs
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -36,4 +37,30 @@ func TestTargets_BelongToASlice(t *testing.T) {
 		targets = append(targets, match[1])
 	}
 	require.ElementsMatch(t, slices.Compact(covered), targets)
+}
+
+// The manual has a line of ours for each one that make rejects, and pawskind knows the flags that make passes for it.
+func TestCommandLines_OfTheSpecificationAreTranslated(t *testing.T) {
+	manual := read(t, "docs/requirements.md")
+	specification := read(t, "docs/spec/spec.md") + read(t, "docs/spec/addendum.md")
+	rejected := regexp.MustCompile(`make local-[\w-]+ --[\w-]+`).FindAllString(specification, -1)
+	slices.Sort(rejected)
+	rejected = slices.Compact(rejected)
+	require.Len(t, rejected, 14)
+	run := func(line string) string {
+		command := exec.CommandContext(t.Context(), "sh", "-c", line)
+		command.Dir, command.Env = root, append(os.Environ(), "MAKEFLAGS=")
+		out, err := command.CombinedOutput()
+		require.NoError(t, err, "%s: %s", line, out)
+		return string(out)
+	}
+	for _, line := range rejected {
+		ours := regexp.MustCompile("`" + line + "[^`]*` \\| `([^`]+)`").FindStringSubmatch(manual)
+		require.NotNil(t, ours, line)
+		call := regexp.MustCompile(`(?m)^bin/pawskind .*`).FindString(run(ours[1] + " --dry-run"))
+		for _, value := range regexp.MustCompile(`='?([^' ]+)`).FindAllStringSubmatch(ours[1], -1) {
+			require.Contains(t, call, value[1], ours[1])
+		}
+		run(call + " --help")
+	}
 }
