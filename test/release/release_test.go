@@ -42,17 +42,16 @@ func TestReleaseWorkflow_PublishesAWorkingStack(t *testing.T) {
 	t.Run("the program pulls the images and starts a stack", func(t *testing.T) {
 		home := only(t, published, "artifacts-*/release")
 		run(t, home, "tar", "-xzf", only(t, home, "pawskind_*_linux_amd64.tar.gz"))
-		refs := removeImages(t, home)
+		removed := removeImages(t, home)
 		project := t.TempDir()
 		program := filepath.Join(home, "pawskind")
 		t.Cleanup(func() { run(t, project, program, "down", "--name", "released") })
 		run(t, project, program, "up", "--name", "released", "--set", "ports=auto")
 		run(t, project, program, "health", "--name", "released")
-		for _, ref := range refs {
-			if !regexp.MustCompile("/(patroni-15|patroni-18|toolbox):").MatchString(ref) { // not needed
-				known := run(t, project, "docker", "image", "inspect", "--format", "{{.RepoDigests}}", ref)
-				require.Contains(t, known, registry, "%s was pulled", ref)
-			}
+		for name, ref := range removed {
+			run(t, project, program, "images", "build", name) // the stack has needed only some of them
+			known := run(t, project, "docker", "image", "inspect", "--format", "{{.RepoDigests}}", ref)
+			require.Contains(t, known, registry, "%s was pulled", ref)
 		}
 	})
 }
@@ -85,18 +84,18 @@ func serveRegistry(t *testing.T, root string) string {
 }
 
 // removeImages removes the published images from the engine, so that they come from the registry, and returns their
-// names.
-func removeImages(t *testing.T, folder string) []string {
+// references by name.
+func removeImages(t *testing.T, folder string) map[string]string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(folder, "images-amd64.json"))
 	require.NoError(t, err)
 	var list cli.ImagesResult
 	require.NoError(t, json.Unmarshal(content, &list))
 	require.NotEmpty(t, list.Images)
-	var refs []string
+	refs := map[string]string{}
 	for _, image := range list.Images {
 		run(t, folder, "docker", "rmi", "--force", image.Ref)
-		refs = append(refs, image.Ref)
+		refs[image.Name] = image.Ref
 	}
 	return refs
 }
