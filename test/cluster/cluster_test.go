@@ -49,12 +49,9 @@ func TestChart_ServesClientsWhileNodesLeave(t *testing.T) {
 		k.awaitReady(t)
 	}
 
+	k.moveLeaderToAWorker(t)
+	w.requireProgress(t, "after a switchover")
 	lost := k.nodeOfLeader(t)
-	if lost == cluster.ControlPlane(name) { // the cluster would end with it
-		k.run(t, "-n", "paws360", "delete", "pod", k.leader(t))
-		k.awaitReady(t)
-		lost = k.nodeOfLeader(t)
-	}
 	require.NotEqual(t, cluster.ControlPlane(name), lost)
 	require.NoError(t, k.engine.Run(t.Context(), "kill", lost))
 	w.requireProgress(t, "after the leader's node is lost")
@@ -173,6 +170,26 @@ func (k other) nodesOf(t *testing.T, component string) []string {
 		"-o", "jsonpath={.items[*].spec.nodeName}"))
 	slices.Sort(nodes)
 	return slices.Compact(nodes)
+}
+
+// moveLeaderToAWorker deletes no pod, because the writer runs in that of the control plane.
+func (k other) moveLeaderToAWorker(t *testing.T) {
+	t.Helper()
+	next := k.run(t, "-n", "paws360", "get", "pods", "-l", "paws360.io/component=postgres", "--field-selector",
+		"spec.nodeName!="+cluster.ControlPlane(name)+",metadata.name!="+k.leader(t), "-o",
+		"jsonpath={.items[0].metadata.name}")
+	patronictl := []string{"-n", "paws360", "exec", next, "--", "patronictl"}
+	awaitStandbys := func() {
+		require.Eventually(t, func() bool {
+			list, _ := k.command(t.Context(), append(patronictl, "list")...).Output()
+			return strings.Count(string(list), "Quorum Standby") == 2
+		}, ready, time.Second, "both replicas can be promoted")
+	}
+	awaitStandbys()
+	t.Log(k.run(t, append(patronictl, "switchover", "--candidate", next, "--force")...))
+	k.run(t, "-n", "paws360", "wait", "pawsenv/paws360", "--for=jsonpath={.status.leader}="+next, "--timeout=2m")
+	awaitStandbys()
+	k.awaitReady(t)
 }
 
 func (k other) leader(t *testing.T) string {
