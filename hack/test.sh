@@ -33,12 +33,17 @@ export KUBEBUILDER_ASSETS
 bin/runtests core unit -timeout=20m $(go list ./... | grep -Ev '/test/(e2e|defects|security)$')
 
 # These take minutes to compile, and get the CPU while the tests on a cluster wait.
+beside() {
+  echo 19 2>/dev/null >"/proc/$$/autogroup" || true
+  renice -n 19 $$ >/dev/null
+  make --no-print-directory lint
+  go -C test/chart test -vet=off ./... # the chart and kustomize have the same output
+  for generator in controller-gen kustomize; do go tool -modfile=hack/tools/go.mod -n $generator >/dev/null; done
+}
+export -f beside
 log=.local/tests/lint.log
 # A session of its own, because Linux first shares the CPU between sessions: there, nice has no effect.
-$(command -v setsid) bash -c '
-  echo 19 2>/dev/null >"/proc/$$/autogroup"; renice -n 19 $$ >/dev/null
-  make --no-print-directory lint && go -C test/chart test -vet=off ./... &&
-    for tool in controller-gen kustomize; do go tool -modfile=hack/tools/go.mod -n $tool >/dev/null; done' >"$log" 2>&1 &
+$(command -v setsid) bash -ec beside >"$log" 2>&1 &
 job=$!
 trap 'trap - INT TERM; kill -- "-$job" 0' INT TERM
 
