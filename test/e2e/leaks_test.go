@@ -65,6 +65,7 @@ func secretValues(t *testing.T) map[string][]string {
 		name = strings.TrimPrefix(strings.TrimPrefix(name, render.SecretName+"/"), naming.Credentials+"/")
 		values[name] = append(values[name], of...)
 	}
+	delete(values, render.AppSecretName+"/frontend.BACKEND_URL") // all variables of apps are in a Secret
 	for name, of := range recorded.values {
 		values[name] = append(values[name], of...)
 	}

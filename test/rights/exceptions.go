@@ -14,6 +14,7 @@ func Exceptions() map[Account][]Exception {
 		{Right{"", "authorization.k8s.io", "subjectaccessreviews", "", "create"}, metrics},
 		{Right{"", "", "persistentvolumeclaims", "", "get"}, volumes},
 		{Right{"", "", "persistentvolumeclaims", "", "patch"}, volumes},
+		{Right{"", "events.k8s.io", "events", "", "patch"}, repeated},
 		{Right{"", "batch", "jobs", "", "create"}, jobs},
 		{Right{"", "batch", "jobs", "", "patch"}, jobs},
 		{Right{"", "batch", "jobs", "", "delete"}, jobs},
@@ -27,7 +28,6 @@ func Exceptions() map[Account][]Exception {
 		"batch":                     {"jobs"},
 		"discovery.k8s.io":          {"endpointslices"},
 		"networking.k8s.io":         {"networkpolicies"},
-		"paws360.io":                {"pawsenvironments"},
 		"policy":                    {"poddisruptionbudgets"},
 		"rbac.authorization.k8s.io": {"roles", "rolebindings"},
 	} {
@@ -39,6 +39,8 @@ func Exceptions() map[Account][]Exception {
 		{"pawskind-system", "pawskind-manager"}: manager,
 		{"pawskind-agent", "pawskind-agent"}: {
 			{Right{"", "paws360.io", "pawsenvironments", "", "list"}, listing},
+			{Right{"", "", "nodes/stats", "", "get"}, kubelet},
+			{Right{"", "", "pods", "", "list"}, listing},
 			{Right{"", "", "services", "", "list"}, listing},
 			{Right{"", "discovery.k8s.io", "endpointslices", "", "list"}, listing},
 		},
@@ -51,6 +53,9 @@ const (
 	leaderElection = "a local cluster has one manager without leader election; config/default enables it"
 	volumes        = "volumes of local clusters are folders without a limit; TestStorageGrows grows one of another cluster"
 	metrics        = "used only when metrics are read, which no pod of a local cluster does"
+	kubelet        = "the agent asks the kubelet, which checks the right and keeps no audit log"
+	// repeated is the only reason that also allows a use of the right.
+	repeated = "client-go patches an event that occurs again on an unchanged object, which only some runs have"
 	// Source: https://kubernetes.io/docs/reference/using-api/api-concepts/#streaming-lists.
 	listing = "client-go streams lists by a watch, and lists only if the API server cannot stream"
 )

@@ -153,7 +153,7 @@ func Judge(granted []Right, log Log, exceptions []Exception, home string) []stri
 		switch {
 		case len(uses) == 0 && exception < 0:
 			report("granted and never used: %s", right)
-		case len(uses) > 0 && exception >= 0:
+		case len(uses) > 0 && exception >= 0 && exceptions[exception].Why != repeated:
 			report("used, though it is an exception because %q: %s", exceptions[exception].Why, right)
 		case len(uses) > 0 && right.Namespace == "" &&
 			!slices.ContainsFunc(uses, func(u Right) bool { return u.Namespace != home }):
