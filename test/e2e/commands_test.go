@@ -12,7 +12,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // startPawskind starts a command without waiting for it.
@@ -103,8 +104,15 @@ func eventually(t *testing.T, within time.Duration, what string, check func() bo
 // goroutine: a check that fails after the end of its test would end the tests after it, too.
 func becomes(t *testing.T, within time.Duration, check func() bool) bool {
 	t.Helper()
-	return wait.PollUntilContextTimeout(t.Context(), 300*time.Millisecond, within, true,
-		func(context.Context) (bool, error) { return check(), nil }) == nil
+	deadline := time.Now().Add(within)
+	for began := time.Now(); !check(); began = time.Now() {
+		// Most checks start a program. Without a longer pause, they would take half a core from the stack.
+		pause := min(max(2*time.Since(began), 200*time.Millisecond), 2*time.Second)
+		if time.Now().After(deadline) || sleep.For(t.Context(), pause) != nil {
+			return false
+		}
+	}
+	return true
 }
 
 // keep saves a file for a person to review, if PAWSKIND_E2E_PICTURES names a folder.

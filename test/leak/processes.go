@@ -21,6 +21,8 @@ type Watch struct {
 
 	mu   sync.Mutex
 	seen map[string]bool
+	// ages counts the rounds in which each process was there.
+	ages map[string]int
 }
 
 // Run records command lines until the context ends.
@@ -37,18 +39,27 @@ func (w *Watch) Run(ctx context.Context) {
 	}
 }
 
+// search reads the arguments of new processes in each round. It reads those of old ones in each tenth, to leave the CPU
+// to the tests.
 func (w *Watch) search() {
-	files, _ := filepath.Glob(filepath.Join(w.Proc, "[0-9]*", "cmdline"))
+	folders, _ := filepath.Glob(filepath.Join(w.Proc, "[0-9]*"))
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.seen == nil {
 		w.seen = map[string]bool{}
 	}
-	for _, file := range files {
-		if content, err := os.ReadFile(file); err == nil {
+	ages := map[string]int{}
+	for _, folder := range folders {
+		age := w.ages[folder]
+		ages[folder] = age + 1
+		if age > 10 && age%10 != 0 {
+			continue
+		}
+		if content, err := os.ReadFile(filepath.Join(folder, "cmdline")); err == nil {
 			w.seen[string(content)] = true
 		}
 	}
+	w.ages = ages
 }
 
 // Found returns the secrets in the recorded command lines with the programs' names, and the number
