@@ -3,6 +3,7 @@ package devloop
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -132,6 +133,8 @@ func poll(timeout time.Duration, check func() error) error {
 // Visitor requests a URL all the time and counts failures.
 type Visitor struct {
 	URL string
+	// Pause is the time between two requests; 0 means 20 ms.
+	Pause time.Duration
 
 	mu       sync.Mutex
 	requests int
@@ -163,7 +166,7 @@ func (v *Visitor) Run(ctx context.Context) {
 			_, _ = io.Copy(io.Discard, response.Body)
 			_ = response.Body.Close()
 		}
-		time.Sleep(20 * time.Millisecond)
+		time.Sleep(cmp.Or(v.Pause, 20*time.Millisecond))
 	}
 }
 

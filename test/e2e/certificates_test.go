@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,8 +12,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/stretchr/testify/require"
-
-	"github.com/paws360/pawskind/test/devloop"
 )
 
 // servedSerial returns the serial number of the certificate that the PostgreSQL leader uses.
@@ -68,15 +65,7 @@ func TestTheCAIsRotatedUnderClients(t *testing.T) {
 	ok(t, "certs", "ca")
 	old, pods := authority(), podIDs(t)
 	require.NoError(t, trusted(old))
-	visitor := &devloop.Visitor{URL: fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort)}
-	visiting, stop := context.WithCancel(t.Context())
-	defer stop()
-	go visitor.Run(visiting)
-	ok(t, "certs", "rotate-ca", "--yes")
-	requests, failures := visitor.Failures()
-	stop()
-	require.Empty(t, failures, "of %d requests", requests)
-	require.Greater(t, requests, 500)
+	underRequests(t, func() { ok(t, "certs", "rotate-ca", "--yes") })
 	healthy(t, 3*time.Minute)
 	require.NoError(t, trusted(authority()))
 	require.ErrorContains(t, trusted(old), "certificate signed by unknown authority")

@@ -8,12 +8,15 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/test/devloop"
 )
 
 // fetch returns a page from a port of the host.
@@ -27,6 +30,24 @@ func fetch(t *testing.T, port int, path string) string {
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, response.StatusCode, "%s: %s", path, body)
 	return string(body)
+}
+
+// underRequests runs a function while a client uses the backend, and requires that no request fails.
+func underRequests(t *testing.T, run func()) {
+	t.Helper()
+	visitor := &devloop.Visitor{
+		URL: fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort), Pause: 100 * time.Millisecond,
+	}
+	visiting, stop := context.WithCancel(t.Context())
+	defer stop()
+	var running sync.WaitGroup
+	running.Go(func() { visitor.Run(visiting) })
+	run()
+	stop()
+	running.Wait()
+	requests, failures := visitor.Failures()
+	require.Empty(t, failures, "of %d requests", requests)
+	require.Greater(t, requests, 50)
 }
 
 // psql runs a statement as superuser on a member.
