@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -24,7 +25,10 @@ func TestRedis_StoresValuesUpToTheDocumentedSize(t *testing.T) {
 	require.Contains(t, string(guide), "50 MB fit by default, 70 MB do not")
 	client, before := cache(t), statusField(t, "redisMaster")
 	require.ErrorContains(t, client.Set(t.Context(), "large", make([]byte, 70e6), 0).Err(), "OOM")
-	client = cache(t)
+	eventually(t, time.Minute, "Redis has freed the buffer of the refused value", func() bool {
+		used, err := strconv.Atoi(client.InfoMap(t.Context(), "memory").Item("Memory", "used_memory"))
+		return err == nil && used < 20e6
+	})
 	require.NoError(t, client.Set(t.Context(), "large", make([]byte, 50e6), 0).Err())
 	healthy(t, longTimeout)
 	require.Equal(t, before, statusField(t, "redisMaster"))
