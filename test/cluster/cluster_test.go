@@ -21,6 +21,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/slice"
 )
 
@@ -92,7 +93,7 @@ func create(t *testing.T) other {
 	require.NoError(t, err)
 
 	c := cluster.New(e, name, cluster.Logger{Step: func(string) {}, Detail: func(string) {}})
-	require.NoError(t, c.Delete(t.Context()), "left by an earlier run")
+	leftover.Claim(e.Kind, name)
 	t.Cleanup(func() {
 		_ = c.Delete(context.Background())
 		cluster.DeleteStores(context.Background(), e, name)

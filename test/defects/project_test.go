@@ -23,6 +23,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/test/defects/rig"
+	"github.com/paws360/pawskind/test/leftover"
 )
 
 // runs returns how often a drill is repeated.
@@ -48,8 +49,8 @@ func (p *project) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// newProject copies a folder, unless that is empty. The copy always has the same path: pawskind refuses a cluster of
-// another folder, so only from there can a run delete the cluster that a killed one has left.
+// newProject copies a folder, unless that is empty. The copy always has the same path, so that a run can delete
+// the data that a killed one has left.
 func newProject(t *testing.T, source string) *project {
 	home := filepath.Join(os.TempDir(), fmt.Sprint("pawskind-defects-", os.Getuid()))
 	p := &project{folder: filepath.Join(home, "defects")}
@@ -59,6 +60,7 @@ func newProject(t *testing.T, source string) *project {
 	t.Cleanup(func() { _ = lock.Close() })
 	require.NoError(t, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX|syscall.LOCK_NB), "another run uses the cluster")
 
+	leftover.Claim(engineName(), "pawskind-defects")
 	p.remove(t)
 	require.NoError(t, os.Mkdir(p.folder, 0o755))
 	t.Cleanup(func() { p.remove(t) })
@@ -83,8 +85,10 @@ func (p *project) command(args ...string) *exec.Cmd {
 	return c
 }
 
+func engineName() string { return cmp.Or(os.Getenv("PAWSKIND_PROVIDER"), "docker") }
+
 func kubectl(args ...string) *exec.Cmd {
-	return exec.Command(cmp.Or(os.Getenv("PAWSKIND_PROVIDER"), "docker"), slices.Concat([]string{
+	return exec.Command(engineName(), slices.Concat([]string{
 		"exec", "pawskind-defects-control-plane", "kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "-n", "paws360",
 	}, args)...)
 }

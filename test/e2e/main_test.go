@@ -12,6 +12,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/test/leftover"
 )
 
 const (
@@ -62,14 +63,14 @@ func run(m *testing.M) (int, error) {
 	if err := writeProject(); err != nil {
 		return 1, err
 	}
-	removeClusters() // left by an earlier run
+	leftover.Claim(engineName, clusterName)
 	defer recorded.watch()()
 	code := m.Run()
 	if code != 0 && os.Getenv("PAWSKIND_E2E_KEEP") != "" {
 		fmt.Fprintln(os.Stderr, "the cluster was kept; its project is", home)
 		return code, nil
 	}
-	removeClusters()
+	leftover.Remove(engineName, clusterName)
 	for _, known := range project.AllKnown() {
 		if project.Within(home, known.Folder) {
 			known.Forget()

@@ -3,9 +3,7 @@ package e2e
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -15,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/test/apps"
+	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/rights"
 )
 
@@ -84,7 +83,7 @@ func (s *sharedStack) replace(t *testing.T, problem string) {
 	if s.replaced == maxReplaced {
 		return
 	}
-	removeClusters()
+	leftover.Remove(engineName, clusterName)
 	require.NoError(t, datadir.Delete(t.Context(), &engine.Engine{Kind: engineName}, filepath.Join(home, ".local")))
 	require.NoError(t, writeProject())
 	s.firstStart = new(pawskind(t, "up", "--yes"))
@@ -102,20 +101,4 @@ func writeProject() error {
 	config := fmt.Sprintf("name: %s\nauditPolicy: audit.yaml\nports: {postgres: %d, redis: %d}\n%s",
 		clusterName, postgresPort, redisPort, sample)
 	return os.WriteFile(filepath.Join(home, "pawskind.yaml"), []byte(config), 0o644)
-}
-
-// removeClusters removes the containers and volumes of the tests' clusters, whose names begin with clusterName. It does
-// not use pawskind, which may be broken.
-func removeClusters() {
-	run := func(words ...string) []string {
-		out, _ := exec.Command(engineName, words...).Output() // the next start reports what is left
-		return strings.Fields(string(out))
-	}
-	for _, id := range run("ps", "-aq", "--filter", "name=^"+clusterName+"-") {
-		run("rm", "-f", "-v", id)
-	}
-	// They have the images of deleted nodes, which a first start does not have.
-	for _, volume := range run("volume", "ls", "-q", "--filter", "name=^pawskind-images-"+clusterName+"-") {
-		run("volume", "rm", "-f", volume)
-	}
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/slice"
 )
 
@@ -66,7 +67,7 @@ func runInMachine(t *testing.T) {
 	require.NoError(t, err)
 
 	const name = "pawskind-modern"
-	_ = e.Remove(t.Context(), name) // left by a killed run
+	leftover.Claim(e.Kind, name)
 	t.Cleanup(func() {
 		if !t.Failed() || os.Getenv("PAWSKIND_KEEP") == "" {
 			require.NoError(t, e.Remove(context.Background(), name))

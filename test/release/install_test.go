@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/slice"
 )
 
@@ -14,6 +15,7 @@ import (
 // knows its version, and starts a stack in an empty folder.
 func TestGoInstall_StartsAStack(t *testing.T) {
 	slice.Of(t, "release")
+	leftover.Claim("docker", cluster)
 	const module = "github.com/paws360/pawskind"
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
@@ -29,7 +31,7 @@ func TestGoInstall_StartsAStack(t *testing.T) {
 
 	program := filepath.Join(programs, "pawskind")
 	require.Contains(t, run(t, project, program, "version"), commit[:12])
-	t.Cleanup(func() { run(t, project, program, "reset", "--confirm", "yes-delete-all-data", "--name", "installed") })
-	started := run(t, project, program, "up", "--yes", "--name", "installed", "--set", "ports=auto")
+	t.Cleanup(func() { run(t, project, program, "reset", "--confirm", "yes-delete-all-data", "--name", cluster) })
+	started := run(t, project, program, "up", "--yes", "--name", cluster, "--set", "ports=auto")
 	require.Contains(t, started, "All services healthy (12/12 members)")
 }

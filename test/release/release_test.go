@@ -17,11 +17,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/cli"
+	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/slice"
 )
 
+const cluster = "pawskind-test-release"
+
 func TestReleaseWorkflow_PublishesAWorkingStack(t *testing.T) {
 	slice.Of(t, "release")
+	leftover.Claim("docker", cluster)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	registry := serveRegistry(t, root)
@@ -45,9 +49,9 @@ func TestReleaseWorkflow_PublishesAWorkingStack(t *testing.T) {
 		removed := removeImages(t, home)
 		project := t.TempDir()
 		program := filepath.Join(home, "pawskind")
-		t.Cleanup(func() { run(t, project, program, "down", "--name", "released") })
-		run(t, project, program, "up", "--name", "released", "--set", "ports=auto")
-		run(t, project, program, "health", "--name", "released")
+		t.Cleanup(func() { run(t, project, program, "down", "--name", cluster) })
+		run(t, project, program, "up", "--name", cluster, "--set", "ports=auto")
+		run(t, project, program, "health", "--name", cluster)
 		for name, ref := range removed {
 			run(t, project, program, "images", "build", name) // the stack has needed only some of them
 			known := run(t, project, "docker", "image", "inspect", "--format", "{{.RepoDigests}}", ref)

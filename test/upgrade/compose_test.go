@@ -16,14 +16,14 @@ func updateCompose(t *testing.T, commit, release, program string) {
 	with := func(program string) func(args ...string) string {
 		return func(args ...string) string {
 			t.Helper()
-			return run(t, folder, program, append([]string{"--name=from-" + commit}, args...)...)
+			return run(t, folder, program, append([]string{"--name=" + cluster}, args...)...)
 		}
 	}
 	old, now := with(release), with(program)
 	t.Cleanup(func() { now("reset", "--confirm", "yes-delete-all-data") })
 	old("up", "--yes")
 	sql := func(statement string) string {
-		return kubectl(t, folder, commit, "exec", "service/patroni-leader", "--container=postgres", "--",
+		return kubectl(t, folder, "exec", "service/patroni-leader", "--container=postgres", "--",
 			"psql", "-h", "/run/postgresql", "-U", "postgres", "-qAtd", "shop", "-c", statement)
 	}
 	sql("CREATE TABLE orders AS SELECT generate_series(1, 3) AS id")

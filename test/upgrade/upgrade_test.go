@@ -18,11 +18,14 @@ import (
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/pki"
+	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/slice"
 )
 
 // releases are the commits that users had.
 var releases = []string{"928f591", "b9cb039", "9042965", "6bee3c8"}
+
+const cluster = "pawskind-test-upgrade"
 
 func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 	root, err := filepath.Abs("../..")
@@ -31,11 +34,12 @@ func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 		t.Run(commit, func(t *testing.T) {
 			slice.Of(t, "from-"+commit)
 			old := filepath.Join(t.TempDir(), "pawskind")
-			run(t, root, "git", "worktree", "add", "--detach", old, commit)
-			t.Cleanup(func() { run(t, root, "git", "worktree", "remove", "--force", old) })
+			leftover.Claim("docker", cluster)
+			run(t, root, "git", "clone", "--shared", "--no-checkout", root, old)
+			run(t, old, "git", "checkout", "--detach", commit)
 			run(t, old, "make", "build")
 			program := filepath.Join(root, "bin", "pawskind")
-			t.Run("sample apps", func(t *testing.T) { updateSampleApps(t, commit, old, program) })
+			t.Run("sample apps", func(t *testing.T) { updateSampleApps(t, old, program) })
 			if commit != releases[0] { // it reads no Compose file
 				t.Run("compose", func(t *testing.T) { updateCompose(t, commit, filepath.Join(old, "bin/pawskind"), program) })
 			}
@@ -43,20 +47,20 @@ func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 	}
 }
 
-func updateSampleApps(t *testing.T, commit, old, program string) {
-	name := "--name=from-" + commit
+func updateSampleApps(t *testing.T, old, program string) {
+	name := "--name=" + cluster
 	t.Cleanup(func() { run(t, old, program, "reset", name, "--confirm", "yes-delete-all-data") })
 	run(t, old, "bin/pawskind", "up", name, "--yes")
-	kubectl(t, old, commit, "create", "configmap", "of-the-user", "--from-literal=a=1")
-	redis(t, old, commit, "SET", "key", "value")
+	kubectl(t, old, "create", "configmap", "of-the-user", "--from-literal=a=1")
+	redis(t, old, "SET", "key", "value")
 
 	w := startWriter(t, old)
 	run(t, old, program, "up", name)
 	written := w.stop()
 	require.NotEmpty(t, written)
 	require.Equal(t, written, w.read(t), "every acknowledged row")
-	require.Contains(t, redis(t, old, commit, "GET", "key"), "value")
-	require.Contains(t, kubectl(t, old, commit, "get", "configmap", "of-the-user", "-o", "name"), "of-the-user")
+	require.Contains(t, redis(t, old, "GET", "key"), "value")
+	require.Contains(t, kubectl(t, old, "get", "configmap", "of-the-user", "-o", "name"), "of-the-user")
 
 	run(t, old, program, "stop", name)
 	run(t, old, program, "up", name)
@@ -129,19 +133,19 @@ func (w *writer) read(t *testing.T) []int {
 	return found
 }
 
-func redis(t *testing.T, project, commit string, command ...string) string {
+func redis(t *testing.T, project string, command ...string) string {
 	t.Helper()
 	values, err := secrets.Read(filepath.Join(project, ".local", "secrets.env"))
 	require.NoError(t, err)
 	script := fmt.Sprintf("REDISCLI_AUTH=%s redis-cli -h redis-master --user paws360 %s",
 		values[naming.KeyRedisPassword], strings.Join(command, " "))
-	return kubectl(t, project, commit, "exec", "redis-1", "--", "sh", "-c", script)
+	return kubectl(t, project, "exec", "redis-1", "--", "sh", "-c", script)
 }
 
-func kubectl(t *testing.T, project, commit string, args ...string) string {
+func kubectl(t *testing.T, project string, args ...string) string {
 	t.Helper()
 	return run(t, project, "docker", append([]string{
-		"exec", "from-" + commit + "-control-plane",
+		"exec", cluster + "-control-plane",
 		"kubectl", "--kubeconfig=/etc/kubernetes/admin.conf", "--namespace=paws360",
 	}, args...)...)
 }
