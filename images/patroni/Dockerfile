@@ -7,6 +7,7 @@ ARG PG_MAJOR=17
 ARG POSTGIS=0
 # Only the compiled Python files that Patroni imports are kept: they halve its start
 # time, and the others take space. So packages do not compile theirs.
+# The package ssl-cert generates a private key, which no image may publish.
 RUN echo 'path-exclude=/usr/bin/py3compile' > /etc/dpkg/dpkg.cfg.d/py3compile \
     && apt-get update \
     && mkdir -p /etc/postgresql-common \
@@ -23,6 +24,7 @@ RUN echo 'path-exclude=/usr/bin/py3compile' > /etc/dpkg/dpkg.cfg.d/py3compile \
        /usr/share/doc/* /usr/share/man/* /usr/share/locale/* /usr/share/postgresql/${PG_MAJOR}/man \
        /usr/lib/postgresql/${PG_MAJOR}/lib/bitcode /var/lib/postgresql \
     && find / -xdev -name __pycache__ -type d -prune -exec rm -rf {} + \
+    && find /etc/ssl \( -name '*snakeoil*' -o -lname '*snakeoil*' \) -delete \
     && userdel postgres \
     && groupadd -g 10001 postgres \
     && useradd -u 10001 -g 10001 -d /home/postgres -m -s /bin/bash postgres
