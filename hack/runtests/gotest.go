@@ -38,6 +38,14 @@ func runTarget(ctx context.Context, ledger slice.Ledger, target string, flags []
 	if choice != target {
 		timeout = "-timeout=75m"
 	}
+	if slices.ContainsFunc(flags, func(flag string) bool { return strings.HasPrefix(flag, "-run") }) {
+		arguments := []string{"-count=1", timeout} // the pattern alone selects, among all packages of the target
+		for _, row := range rows {
+			arguments = append(arguments, row.Packages()...)
+		}
+		options := slices.DeleteFunc(strings.Fields(rows[0].Arguments), func(word string) bool { return word[0] != '-' })
+		return goTest(ctx, suite{target, "", rows, slices.Concat(options, arguments, flags)})
+	}
 	var failures error
 	sameTests := func(a, b slice.Row) bool { return a.Arguments == b.Arguments }
 	for _, row := range slices.CompactFunc(slices.Clone(rows), sameTests) {

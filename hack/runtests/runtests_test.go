@@ -168,6 +168,14 @@ func TestCore_FailsForASlowTestWithoutASlice(t *testing.T) {
 	require.Regexp(t, `(?s)no slice "first".*no slice "second"`, runtests(t, "", "slice 0", false))
 }
 
+func TestTarget_RunsItsSlicesOrWhatAPatternSelects(t *testing.T) {
+	enterCheckout(t)
+	require.Contains(t, runtests(t, "fail", "target test-slow", false), "it is broken")
+	runtests(t, "fail", "target test-slow -run Second", true)
+	require.Contains(t, runtests(t, "", "target test-slow -run Misspelt", false), "no test has run")
+	require.Empty(t, first(t).Commit)
+}
+
 func TestAll_RunsWhatHasNotPassedOnThisCommit(t *testing.T) {
 	enterCheckout(t)
 	require.Contains(t, runtests(t, "fail", "all", false), "Passed: slice 2")

@@ -41,6 +41,11 @@ func (r Row) Allows(message string) bool {
 	return r.Skips != "" && slices.ContainsFunc(strings.Split(r.Skips, "; "), given)
 }
 
+// Packages returns the arguments that are no flags.
+func (r Row) Packages() []string {
+	return slices.DeleteFunc(strings.Fields(r.Arguments), func(word string) bool { return word[0] == '-' })
+}
+
 // reaches reports whether the arguments select a top-level test of a package.
 func (r Row) reaches(pkg, test string) bool {
 	arguments := strings.Fields(r.Arguments)

@@ -51,6 +51,7 @@ func Of(t testing.TB, names ...string) {
 	assigned.Store(t.Name(), names)
 	choice := os.Getenv(Variable)
 	if choice == "" && flag.Lookup("test.run").Value.String() != "" {
+		t.Attr(Chosen, names[0])
 		return
 	}
 	for _, row := range ledger.Select(cmp.Or(choice, "0")) {
