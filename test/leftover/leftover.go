@@ -11,6 +11,10 @@ import (
 	"syscall"
 )
 
+// thaw ends the fault freeze in a node. With cgroup v1, a frozen process cannot be killed, and keeps its container.
+const thaw = `pkill -KILL -x 'kubelet|agent'
+find /sys/fs/cgroup/freezer -name freezer.state | while read -r file; do echo THAWED >"$file"; done`
+
 // Remove removes the containers and the stores of images whose names are a prefix, or begin with it and a hyphen.
 func Remove(engine, prefix string) {
 	run := func(words ...string) []string {
@@ -18,6 +22,7 @@ func Remove(engine, prefix string) {
 		return strings.Fields(string(out))
 	}
 	for _, id := range run("ps", "-aq", "--filter", "name=^"+prefix+"(-|$)") {
+		run("exec", id, "sh", "-c", thaw)
 		run("rm", "-f", "-v", id)
 	}
 	for _, volume := range run("volume", "ls", "-q", "--filter", "name=^pawskind-images-"+prefix+"-") {
