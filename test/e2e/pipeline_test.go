@@ -89,6 +89,8 @@ func ownProject(t *testing.T) string {
 		content, err := os.ReadFile(filepath.Join(home, name))
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), content, 0o600))
+		// The audit of leaks searches the rest of the copy, with the logs and artifacts of the jobs.
+		t.Cleanup(func() { require.NoError(t, os.Remove(filepath.Join(folder, name))) })
 	}
 	return folder
 }

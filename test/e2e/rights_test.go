@@ -34,6 +34,7 @@ func TestAccounts_StayWithinTheirRights(t *testing.T) {
 	log := onNode(t, "cat", cluster.AuditLog)
 	users, err := rights.Accounts(strings.NewReader(log))
 	require.NoError(t, err)
+	require.NotEmpty(t, users, "the audit log names no account")
 	for _, user := range users {
 		parts := strings.Split(user, ":")
 		if len(parts) != 4 || parts[1] != "serviceaccount" {
