@@ -27,6 +27,8 @@ const makefile = `.PHONY: test
 test:
 	@$(RUNTESTS) core unit -count=1 ./app
 test-slow:
+	@[ "$$DOES" != "fail at the interrupt" ] || { mkdir -p .local/tests && cd .local/tests && \
+		trap 'printf "\tFAIL\t" >01-first.tsv; exit 1' INT && printf "\tok\t" >01-first.tsv && while :; do sleep 1; done; }
 	@[ "$$DOES" = nothing ] || $(RUNTESTS) target $@ $(FLAGS)
 `
 
@@ -204,15 +206,21 @@ func TestNext_RunsASliceOnlyIfItFits(t *testing.T) {
 	require.Empty(t, first(t).Commit)
 }
 
-func TestRunWithin_KeepsAFailureBeforeTheLimit(t *testing.T) {
+// The interrupt can end a test before it reaches the program that writes the results.
+func TestRunWithin_CountsOnlyFailuresBeforeTheLimit(t *testing.T) {
 	enterCheckout(t)
-	t.Setenv("DOES", "fail and hang")
-	ctx, expire := context.WithCancelCause(t.Context())
-	row, ended := first(t), make(chan error, 1)
-	go func() { ended <- runWithin(ctx, row, time.Hour) }()
-	require.Eventually(t, func() bool { return hasResult(row, failed) }, 5*time.Minute, 50*time.Millisecond)
-	expire(context.DeadlineExceeded)
-	require.Error(t, <-ended)
+	expireAfter := func(does, result string) error {
+		t.Setenv("DOES", does)
+		require.NoError(t, os.RemoveAll(results))
+		ctx, expire := context.WithCancelCause(t.Context())
+		row, ended := first(t), make(chan error, 1)
+		go func() { ended <- runWithin(ctx, row, time.Hour) }()
+		require.Eventually(t, func() bool { return hasResult(row, result) }, 5*time.Minute, 50*time.Millisecond)
+		expire(context.DeadlineExceeded)
+		return <-ended
+	}
+	require.Error(t, expireAfter("fail and hang", failed))
+	require.NoError(t, expireAfter("fail at the interrupt", passed))
 }
 
 func TestLongestWaiting_TakesTurnsAmongTheOldest(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -128,8 +129,14 @@ func runNext(ctx context.Context, ledger slice.Ledger, spent, limit time.Duratio
 func runWithin(ctx context.Context, row slice.Row, limit time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	err := runSlice(ctx, row)
-	if errors.Is(err, context.DeadlineExceeded) && !hasResult(row, failed) {
+	running, interrupt := context.WithCancelCause(context.WithoutCancel(ctx))
+	var hadFailed atomic.Bool
+	context.AfterFunc(ctx, func() {
+		hadFailed.Store(hasResult(row, failed)) // before the interrupt, which fails the running tests
+		interrupt(context.Cause(ctx))
+	})
+	err := runSlice(running, row)
+	if errors.Is(err, context.DeadlineExceeded) && !hadFailed.Load() {
 		fmt.Printf("Left out: %s did not end within the %.0f min that were left. It has not passed.\n", row, limit.Minutes())
 		return nil
 	}
