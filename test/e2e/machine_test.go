@@ -10,9 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// smallEngine stands before the engine on the PATH, and limits each container that it starts.
+// smallEngine stands before the engine on the PATH, and limits each container that it starts. The limit is a quota:
+// with cgroup v1, the kubelet does not start in a cpuset that lacks a core of the machine.
 const smallEngine = `#!/bin/sh
-if [ "$1" = run ]; then shift; set -- run --cpuset-cpus=0 --memory=16g "$@"; fi
+if [ "$1" = run ]; then shift; set -- run --cpus=1 --memory=16g "$@"; fi
 exec %q "$@"
 `
 
@@ -33,8 +34,8 @@ func TestMinimumMachine_RunsTheWholeStack(t *testing.T) {
 	}
 	defer run("reset", "--confirm", "yes-delete-all-data")
 	require.Contains(t, run("up", "--timeout", "15m"), "All services healthy")
-	cores := command(t, home, nil, engineName, "exec", cluster+"-control-plane",
-		"sh", "-c", "taskset -cp $(pgrep -o -x postgres)")
-	require.Contains(t, cores.all(), "list: 0\n", "the limit reaches the pods")
+	usage := command(t, home, nil, engineName, "exec", cluster+"-control-plane",
+		"sh", "-c", "cat /sys/fs/cgroup/cpu.stat || cat /sys/fs/cgroup/cpu/cpu.stat")
+	require.Regexp(t, `nr_throttled [1-9]`, usage.stdout, "the limit has slowed the node")
 	run("drill", "leader-kill")
 }
