@@ -28,7 +28,8 @@ test:
 	@$(RUNTESTS) core unit -count=1 ./app
 test-slow:
 	@[ "$$DOES" != "fail at the interrupt" ] || { mkdir -p .local/tests && cd .local/tests && \
-		trap 'printf "\tFAIL\t" >01-first.tsv; exit 1' INT && printf "\tok\t" >01-first.tsv && while :; do sleep 1; done; }
+		trap 'printf "\tFAIL\t" >01-first.tsv; exit 1' INT && printf "\tok\t" >01-first.tsv && \
+		while :; do sleep 1; done; }
 	@[ "$$DOES" = nothing ] || $(RUNTESTS) target $@ $(FLAGS)
 `
 
