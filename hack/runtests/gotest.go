@@ -47,12 +47,23 @@ func runTarget(ctx context.Context, ledger slice.Ledger, target string, flags []
 		return goTest(ctx, suite{target, "", rows, slices.Concat(options, arguments, flags)})
 	}
 	var failures error
-	sameTests := func(a, b slice.Row) bool { return a.Arguments == b.Arguments }
-	for _, row := range slices.CompactFunc(slices.Clone(rows), sameTests) {
-		arguments := slices.Concat([]string{"-count=1", timeout}, strings.Fields(row.Arguments), flags)
-		failures = errors.Join(failures, goTest(ctx, suite{fileName(row), choice, rows, arguments}))
+	for _, s := range suitesOf(rows) {
+		s.arguments = slices.Concat([]string{"-count=1", timeout}, s.arguments, flags)
+		failures = errors.Join(failures, goTest(ctx, s))
 	}
 	return failures
+}
+
+// suitesOf joins neighbouring rows with the same arguments, so that their tests share a stack.
+func suitesOf(rows []slice.Row) (suites []suite) {
+	for i, row := range rows {
+		if i == 0 || row.Arguments != rows[i-1].Arguments {
+			suites = append(suites, suite{name: fileName(row), arguments: strings.Fields(row.Arguments)})
+		}
+		last := &suites[len(suites)-1]
+		last.rows, last.choice = append(last.rows, row), strings.TrimSpace(fmt.Sprint(last.choice, " ", row.Number))
+	}
+	return suites
 }
 
 func fileName(row slice.Row) string { return fmt.Sprintf("%02d-%s", row.Number, row.Name) }

@@ -235,3 +235,13 @@ func TestLongestWaiting_TakesTurnsAmongTheOldest(t *testing.T) {
 	}
 	require.Equal(t, map[int]bool{1: true, 2: true, 3: true, 4: true}, chosen)
 }
+
+func TestSuitesOf_RunsNoSliceTwice(t *testing.T) {
+	ledger := slice.Ledger{
+		{Number: 1, Arguments: "./a"}, {Number: 2, Arguments: "./a"}, {Number: 12, Arguments: "-parallel=8 ./a"},
+	}
+	suites := suitesOf(ledger)
+	require.Len(t, suites, 2)
+	require.Equal(t, []slice.Row(ledger[:2]), ledger.Select(suites[0].choice))
+	require.Equal(t, []slice.Row(ledger[2:]), ledger.Select(suites[1].choice))
+}

@@ -108,10 +108,10 @@ func (l Ledger) Render() string {
 	return text
 }
 
-// Select returns the row with a number, or the rows of a make target.
+// Select returns the rows with these numbers, which spaces separate, or the rows of a make target.
 func (l Ledger) Select(choice string) (rows []Row) {
 	for _, r := range l {
-		if choice == strconv.Itoa(r.Number) || choice == r.Target {
+		if slices.Contains(strings.Fields(choice), strconv.Itoa(r.Number)) || choice == r.Target {
 			rows = append(rows, r)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// Variable has the number of the slice that runs, or a make target for all of its slices.
+	// Variable has the numbers of the slices that run, or a make target for all of its slices.
 	Variable = "PAWSKIND_SLICE"
 	// Core is the name of the tests of make test.
 	Core = "core"
