@@ -45,7 +45,9 @@ renews it, and which CA signed it. Exit status 5 if one is invalid.`,
 	var wait bool
 	rotate := &cobra.Command{
 		Use: "rotate-ca", Args: arguments(cobra.NoArgs),
-		Short:   "Rotate the CA without interrupting clients",
+		Short: "Rotate the CA, with two rolling restarts",
+		Long: `Replaces the CA. Members and apps restart twice, one at a time. Each time
+PostgreSQL switches over: connections close, and queries fail for a few seconds.`,
 		Example: "  pawskind certs rotate-ca",
 		RunE:    r.with(func(c *cobra.Command, app *App, _ []string) error { return app.RotateCA(c.Context(), wait) }),
 	}
@@ -174,7 +176,7 @@ func (a *App) RenewCertificates(ctx context.Context, names []string) error {
 	})
 }
 
-// RotateCA replaces the CA without interrupting clients.
+// RotateCA replaces the CA.
 func (a *App) RotateCA(ctx context.Context, wait bool) error {
 	client, env, err := a.OwnEnvironment(ctx)
 	if err != nil {

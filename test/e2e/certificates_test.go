@@ -39,7 +39,7 @@ func TestCertificatesAreRenewedWithoutARestart(t *testing.T) {
 	healthy(t, time.Minute)
 }
 
-// The CA is rotated while clients connect. No request fails, the apps trust the new CA, and
+// The CA is rotated while clients connect. Only the switchovers interrupt them, the apps trust each certificate, and
 // certificates of the old CA are no longer in use.
 func TestTheCAIsRotatedUnderClients(t *testing.T) {
 	in(t, alone, "operator")
@@ -65,8 +65,19 @@ func TestTheCAIsRotatedUnderClients(t *testing.T) {
 	ok(t, "certs", "ca")
 	old, pods := authority(), podIDs(t)
 	require.NoError(t, trusted(old))
-	underRequests(t, func() { ok(t, "certs", "rotate-ca", "--yes") })
+	promotions := len(inspectPostgres(t).History)
+	var failures []string
+	outages := underWrites(t, func() {
+		failures = underRequests(t, func() { ok(t, "certs", "rotate-ca", "--yes") })
+	})
+	t.Logf("outages: %q, failed requests: %q", outages, failures)
 	healthy(t, 3*time.Minute)
+	require.Len(t, inspectPostgres(t).History[promotions:], 2, "one switchover in each rolling restart")
+	require.LessOrEqual(t, len(outages), 2)
+	for _, failure := range failures {
+		require.Regexp(t, "^503", failure, "the backend itself must stay available")
+	}
+	require.NotRegexp(t, "PKIX|CertPath|CertificateException", ok(t, "logs", "backend", "--tail=-1").stdout)
 	require.NoError(t, trusted(authority()))
 	require.ErrorContains(t, trusted(old), "certificate signed by unknown authority")
 	for name := range podIDs(t) {

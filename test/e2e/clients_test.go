@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -32,8 +33,9 @@ func fetch(t *testing.T, port int, path string) string {
 	return string(body)
 }
 
-// underRequests runs a function while a client uses the backend, and requires that no request fails.
-func underRequests(t *testing.T, run func()) {
+// underRequests runs a function while a client uses the backend, and returns the errors of its requests. The backend
+// answers most of them from its cache.
+func underRequests(t *testing.T, run func()) (failures []string) {
 	t.Helper()
 	visitor := &devloop.Visitor{
 		URL: fmt.Sprintf("http://127.0.0.1:%d/api/courses", backendPort), Pause: 100 * time.Millisecond,
@@ -46,8 +48,52 @@ func underRequests(t *testing.T, run func()) {
 	stop()
 	running.Wait()
 	requests, failures := visitor.Failures()
-	require.Empty(t, failures, "of %d requests", requests)
 	require.Greater(t, requests, 50)
+	return failures
+}
+
+// underWrites runs a function while a client writes to PostgreSQL, and requires that no acknowledged write is lost.
+// It returns the first error of each outage.
+func underWrites(t *testing.T, run func()) (outages []string) {
+	t.Helper()
+	conn, url := database(t), databaseURL(t)+"?connect_timeout=5"
+	_, err := conn.Exec(t.Context(), "DROP TABLE IF EXISTS written; CREATE TABLE written (n int)")
+	require.NoError(t, err)
+	writing, stop := context.WithCancel(t.Context())
+	defer stop()
+	var running sync.WaitGroup
+	var acknowledged []int
+	running.Go(func() {
+		for n := 0; writing.Err() == nil; n++ {
+			time.Sleep(100 * time.Millisecond)
+			if conn.IsClosed() {
+				next, err := pgx.Connect(writing, url)
+				if err != nil {
+					continue
+				}
+				conn = next
+			}
+			_, err := conn.Exec(writing, "INSERT INTO written VALUES ($1)", n)
+			if err == nil {
+				acknowledged = append(acknowledged, n)
+				continue
+			}
+			if writing.Err() == nil && slices.Contains(acknowledged, n-1) {
+				outages = append(outages, err.Error())
+			}
+			_ = conn.Close(writing)
+		}
+		_ = conn.Close(writing)
+	})
+	run()
+	stop()
+	running.Wait()
+	var kept int
+	row := database(t).QueryRow(t.Context(), "SELECT count(*) FROM written WHERE n = ANY($1)", acknowledged)
+	require.NoError(t, row.Scan(&kept))
+	require.Equal(t, len(acknowledged), kept)
+	require.Greater(t, kept, 50)
+	return outages
 }
 
 // psql runs a statement as superuser on a member.

@@ -130,7 +130,7 @@ func TestEverySecretIsReplacedUnderClients(t *testing.T) {
 	in(t, alone, "rights")
 	before, pods := secretsNow(t), podIDs(t)
 	var result drill.Result
-	underRequests(t, func() { result = runDrill(t, "rotate-secrets") })
+	require.Empty(t, underRequests(t, func() { result = runDrill(t, "rotate-secrets") }))
 	t.Log("slow requests:\n", ok(t, "logs", "backend", "--query", "duration_ms:>500").stdout)
 	measured(t, "standstill of the clients", result.Runs[0].Standstill.Seconds())
 	require.Equal(t, drill.Passed, result.Verdict)

@@ -69,7 +69,7 @@ func CheckCA(env *v1alpha1.PawsEnvironment) error {
 		"the CA comes from the Secret %s: put another CA there to rotate to it", env.Spec.TLS.CASecretRef.Name)
 }
 
-// RotateCA makes the operator create another CA and rotate to it, without interrupting clients. With wait, it returns
+// RotateCA makes the operator create another CA and rotate to it. With wait, it returns
 // when all members use only the new CA.
 func RotateCA(
 	ctx context.Context, client *kube.Client, env *v1alpha1.PawsEnvironment, wait bool, p *progress.Progress,
