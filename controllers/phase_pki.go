@@ -112,6 +112,13 @@ func (r *Reconciler) checkCertificates(ctx context.Context, env *v1alpha1.PawsEn
 	if in.Settled, err = r.trustedByAll(ctx, env, string(in.Authority.Roots)); err != nil {
 		return nil, err
 	}
+	sentinels, err := r.statefulSet(ctx, env.Namespace, naming.StatefulSet(naming.Sentinel))
+	if err != nil {
+		return nil, err
+	}
+	if env.Spec.Redis.TLS && sentinels != nil {
+		in.RestartPending = sentinels.Status.UpdatedReplicas < sentinels.Status.Replicas
+	}
 	out, err := pki.Maker{Random: rand.Reader}.Plan(in)
 	if err != nil {
 		return nil, err

@@ -203,7 +203,7 @@ func (p *planner) roots(supplied map[string][]*x509.Certificate) {
 		}
 	}
 	inForce := len(list)
-	gone := p.in.Settled && p.in.Now.Sub(a.State.Changed) >= SecretPropagation
+	gone := p.in.Settled && !p.in.RestartPending && p.in.Now.Sub(a.State.Changed) >= SecretPropagation
 	for _, c := range certificates(a.Roots) {
 		if !gone || p.signed(c) {
 			add(c)
@@ -227,6 +227,11 @@ func (p *planner) roots(supplied map[string][]*x509.Certificate) {
 		}
 	}
 	a.State.Published = since
+	before := certificates(a.Roots)
+	isNew := func(c *x509.Certificate) bool { return !slices.ContainsFunc(before, c.Equal) }
+	if len(list) == len(before) && !slices.ContainsFunc(list, isNew) {
+		list = before // another order would restart the members
+	}
 	a.Roots = a.State.encode(list)
 }
 

@@ -22,6 +22,8 @@ type Input struct {
 	Renew map[string]time.Time
 	// Settled is set if every member has read the current roots.
 	Settled bool
+	// RestartPending is set while a member that reads its certificate only at its start may have an earlier one.
+	RestartPending bool
 }
 
 // Issued is the content of a certificate's Secret.

@@ -17,15 +17,16 @@ var start = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 // world simulates an environment's Secrets, to which plans are written.
 type world struct {
-	t         *testing.T
-	now       time.Time
-	env       *v1alpha1.PawsEnvironment
-	authority Authority
-	issued    map[string]Issued
-	ca        *Pair
-	supplied  map[string]Issued
-	renew     map[string]time.Time
-	unsettled bool
+	t              *testing.T
+	now            time.Time
+	env            *v1alpha1.PawsEnvironment
+	authority      Authority
+	issued         map[string]Issued
+	ca             *Pair
+	supplied       map[string]Issued
+	renew          map[string]time.Time
+	unsettled      bool
+	restartPending bool
 }
 
 func newWorld(t *testing.T) *world {
@@ -44,7 +45,7 @@ func newWorld(t *testing.T) *world {
 func (w *world) input() Input {
 	return Input{
 		Now: w.now, Environment: "paws/local", Leaves: Leaves(w.env), Authority: w.authority, Issued: w.issued,
-		CA: w.ca, Supplied: w.supplied, Renew: w.renew, Settled: !w.unsettled,
+		CA: w.ca, Supplied: w.supplied, Renew: w.renew, Settled: !w.unsettled, RestartPending: w.restartPending,
 	}
 }
 
@@ -187,9 +188,14 @@ func TestPlan_RotatesTheCA(t *testing.T) {
 	require.Len(t, out.Steps, 7)
 	require.NotEqual(t, before.Current, w.authority.Current)
 	w.verified(w.issued, known)
-	require.Equal(t, known, encode(reversed(certificates(w.authority.Roots))...), "the old one is still trusted")
+	require.Equal(t, known, w.authority.Roots, "the old one is still trusted, and no member restarts")
 
+	w.restartPending = true
 	out = w.after(SecretPropagation)
+	require.Empty(t, out.Steps, "a Sentinel still shows a certificate of the old one")
+	require.True(t, out.Rotating)
+	w.restartPending = false
+	out = w.after(time.Second)
 	require.Len(t, out.Steps, 1)
 	require.Equal(t, w.authority.Current.Certificate, w.authority.Roots)
 	require.True(t, out.Rotating, "members still trust the old one")
@@ -198,14 +204,6 @@ func TestPlan_RotatesTheCA(t *testing.T) {
 	w.unsettled = false
 	require.False(t, w.after(time.Second).Rotating)
 	require.Empty(t, w.after(time.Hour).Steps)
-}
-
-func reversed(list []*x509.Certificate) []*x509.Certificate {
-	var back []*x509.Certificate
-	for i := len(list) - 1; i >= 0; i-- {
-		back = append(back, list[i])
-	}
-	return back
 }
 
 func TestPlan_RotatesTheCAInItsLastThird(t *testing.T) {
