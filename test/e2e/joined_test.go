@@ -59,7 +59,7 @@ func TestDockerCompose_UsesTheDatabases(t *testing.T) {
 	}
 	e, client := built.Image(t, images.Postgres(images.DefaultPostgres, false))
 
-	write("pawskind.yaml", "name: pawskind-e2e-joined\ncompose: compose.yaml\nports: {postgres: 15534, redis: 16481}\n")
+	write("pawskind.yaml", "name: pawskind-e2e-joined\ncompose: compose.yaml\nports: {postgres: 15535, redis: 16482}\n")
 	write("compose.yaml", fmt.Sprintf(joined, client, `db:
     image: postgres:17
     environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: secret}
