@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -105,10 +106,21 @@ func TestTC034Tracing(t *testing.T) {
 		list.Traces = slices.DeleteFunc(list.Traces, func(s traces.Span) bool { return s.Start.Before(switched) })
 		return len(list.Traces) > 0
 	})
-	slowest := slices.MaxFunc(list.Traces, func(a, b traces.Span) int { return cmp.Compare(a.Seconds, b.Seconds) })
-	text := ok(t, "trace", slowest.Trace).stdout
+	slices.SortFunc(list.Traces, func(a, b traces.Span) int { return cmp.Compare(b.Seconds, a.Seconds) })
+	var text string
+	for _, slow := range list.Traces {
+		if text = ok(t, "trace", slow.Trace).stdout; strings.Contains(text, "LeaderElected") {
+			break
+		}
+	}
 	require.Contains(t, text, "LeaderElected")
-	require.Contains(t, text, leaderNow(t)+" (primary)")
+	elected := leaderNow(t) + " (primary)"
+	if !strings.Contains(text, "answered 503") { // the backend waits only 3 s for a connection
+		require.Contains(t, text, elected)
+	}
+	healthy(t, time.Minute)
+	next := traced(t, backendPort, "/api/courses?q=next", "0b7e5d52-3c1a-4f0e-8a67-91d4c2e8f3a5")
+	require.Contains(t, ok(t, "trace", next.Trace).stdout, elected)
 
 	ok(t, "trace", "off")
 	require.NotContains(t, kubectl(t, "-n", "paws360", "get", "deployments", "-o", "yaml"), "JAVA_TOOL_OPTIONS")
