@@ -105,7 +105,7 @@ func TestDrillApp_JudgesNoAppAfterAFailoverThatItDidNotAskFor(t *testing.T) {
 
 // These are the entries of advice whose cause only a cluster shows. The others are in TestAdvice_CuresAndDoesNoHarm.
 func TestDrillApp_AdviceCuresWhatARealFailoverShows(t *testing.T) {
-	slice.Of(t, "tutorial")
+	slice.Of(t, "cluster-advice")
 	list := slices.DeleteFunc(cures(), func(c cure) bool { return !c.needsCluster() || !chosen(c.name()) })
 	var apps []rig.App
 	for _, c := range list {
