@@ -33,18 +33,28 @@ func TestEachRelease_KeepsItsDataAndItsCluster(t *testing.T) {
 	for _, commit := range releases {
 		t.Run(commit, func(t *testing.T) {
 			slice.Of(t, "from-"+commit)
-			old := filepath.Join(t.TempDir(), "pawskind")
 			leftover.Claim("docker", cluster)
-			run(t, root, "git", "clone", "--shared", "--no-checkout", root, old)
-			run(t, old, "git", "checkout", "--detach", commit)
-			run(t, old, "make", "build")
-			program := filepath.Join(root, "bin", "pawskind")
+			old, program := buildRelease(t, root, commit), filepath.Join(root, "bin", "pawskind")
 			t.Run("sample apps", func(t *testing.T) { updateSampleApps(t, old, program) })
 			if commit != releases[0] { // it reads no Compose file
 				t.Run("compose", func(t *testing.T) { updateCompose(t, commit, filepath.Join(old, "bin/pawskind"), program) })
 			}
 		})
 	}
+}
+
+// buildRelease returns a checkout of a release with its programs. It compiles no third-party code a second time.
+func buildRelease(t *testing.T, root, commit string) string {
+	old := filepath.Join(t.TempDir(), "pawskind")
+	run(t, root, "git", "clone", "--shared", "--no-checkout", root, old)
+	run(t, old, "git", "checkout", "--detach", commit)
+	if commit == releases[0] { // it has the same versions of these programs as later releases, with older libraries
+		for _, program := range []string{"kubernetes", "etcd", "coredns", "containerd"} {
+			run(t, old, "git", "checkout", releases[1], "--", "hack/nodeimage/modules/"+program)
+		}
+	}
+	run(t, old, "make", "build", "COMPILE=") // keeps this checkout's GOFLAGS, and so its build cache
+	return old
 }
 
 func updateSampleApps(t *testing.T, old, program string) {
