@@ -29,7 +29,7 @@ func servedSerial(t *testing.T) string {
 
 // Running members load renewed certificates.
 func TestCertificatesAreRenewedWithoutARestart(t *testing.T) {
-	in(t, alone, "operator")
+	in(t, alone, "repairs")
 	before, pods := servedSerial(t), podIDs(t)
 	ok(t, "certs", "renew", "--yes")
 	eventually(t, 3*time.Minute, "PostgreSQL shows the new certificate", func() bool { return servedSerial(t) != before })
@@ -42,7 +42,7 @@ func TestCertificatesAreRenewedWithoutARestart(t *testing.T) {
 // The CA is rotated while clients connect. Only the switchovers interrupt them, the apps trust each certificate, and
 // certificates of the old CA are no longer in use.
 func TestTheCAIsRotatedUnderClients(t *testing.T) {
-	in(t, alone, "operator")
+	in(t, alone, "repairs")
 	authority := func() *x509.CertPool {
 		content, err := os.ReadFile(filepath.Join(home, ".local/ca.crt"))
 		require.NoError(t, err)
