@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -81,6 +82,17 @@ func command(t *testing.T, folder string, env []string, name string, args ...str
 	}
 	t.Logf("%s %s: exit %d after %.1fs", filepath.Base(name), strings.Join(args, " "), r.code, r.took.Seconds())
 	return r
+}
+
+// pathWithEngine returns a PATH variable with which a shell script runs before each call of the engine. The script can
+// change the arguments.
+func pathWithEngine(t *testing.T, script string) string {
+	t.Helper()
+	program, err := exec.LookPath(engineName)
+	require.NoError(t, err)
+	folder, text := t.TempDir(), fmt.Appendf(nil, "#!/bin/sh\n%s\nexec %q \"$@\"\n", script, program)
+	require.NoError(t, os.WriteFile(filepath.Join(folder, engineName), text, 0o755))
+	return "PATH=" + folder + ":" + os.Getenv("PATH")
 }
 
 // ok runs pawskind and requires exit status 0.

@@ -1,33 +1,24 @@
 package e2e
 
 import (
-	"fmt"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// smallEngine stands before the engine on the PATH, and limits each container that it starts. The limit is a quota:
-// with cgroup v1, the kubelet does not start in a cpuset that lacks a core of the machine.
-const smallEngine = `#!/bin/sh
-if [ "$1" = run ]; then shift; set -- run --cpus=1 --memory=16g "$@"; fi
-exec %q "$@"
-`
+// smallEngine limits each container that the engine starts. The limit is a quota: with cgroup v1, the kubelet does not
+// start in a cpuset that lacks a core of the machine.
+const smallEngine = `if [ "$1" = run ]; then shift; set -- run --cpus=1 --memory=16g "$@"; fi`
 
 // SC-010: the whole stack starts on a node with 16 GB of memory and one core, and it survives a failover there.
 func TestMinimumMachine_RunsTheWholeStack(t *testing.T) {
 	in(t, apart, "projects")
 	const cluster = clusterName + "-small"
-	program, err := exec.LookPath(engineName)
-	require.NoError(t, err)
-	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, engineName), fmt.Appendf(nil, smallEngine, program), 0o755))
+	env := []string{pathWithEngine(t, smallEngine)}
 	run := func(args ...string) string {
 		t.Helper()
-		r := command(t, home, []string{"PATH=" + folder + ":" + os.Getenv("PATH")}, filepath.Join(checkout, "bin/pawskind"),
+		r := command(t, home, env, filepath.Join(checkout, "bin/pawskind"),
 			append([]string{"--yes", "--name", cluster, "--set", "ports=auto"}, args...)...)
 		require.Zero(t, r.code, r.all())
 		return r.all()

@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/list"
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // worktree is a checkout of the shop with its own environment.
@@ -59,6 +60,28 @@ func (w worktree) node() string {
 		"{{.Id}}",
 		cluster.ControlPlane(w.listed().Name),
 	).stdout
+}
+
+// onlyTheWorktrees hides all images and the clusters of other projects.
+const onlyTheWorktrees = `case "$*" in
+"image ls "*) exit ;;
+"ps --all --filter label=io.x-k8s.kind.cluster "*) set -- "$@" --filter name=^pawskind-e2e-trees ;;
+esac`
+
+// cleanup runs pawskind cleanup as on a machine with nothing but the worktrees. It must not delete a developer's own
+// clusters.
+func (w worktree) cleanup(args ...string) string {
+	w.t.Helper()
+	known, err := project.UserFolder("environments")
+	require.NoError(w.t, err)
+	config := w.t.TempDir()
+	const copyKnown = `mkdir -p "$2" && cp "$1"/pawskind-e2e-trees* "$2"`
+	r := command(w.t, home, nil, "sh", "-c", copyKnown, "sh", known, filepath.Join(config, "pawskind/environments"))
+	require.Zero(w.t, r.code, r.all())
+	r = command(w.t, w.folder, []string{"XDG_CONFIG_HOME=" + config, pathWithEngine(w.t, onlyTheWorktrees)},
+		filepath.Join(checkout, "bin/pawskind"), append([]string{"--yes", "cleanup"}, args...)...)
+	require.Zero(w.t, r.code, r.all())
+	return r.stdout
 }
 
 // shopWorktrees returns a repository with the shop, and two linked worktrees of it.
@@ -154,8 +177,8 @@ func TestWorktrees_RunSideBySide(t *testing.T) {
 	name := search.listed().Name
 	require.NoError(t, os.Rename(search.folder, search.folder+"-moved"))
 	defer worktree{t, search.folder + "-moved"}.try("reset", "--confirm", "yes-delete-all-data")
-	require.Contains(t, first.run("cleanup", "--list").stdout, name+", whose folder")
-	first.run("cleanup")
+	require.Contains(t, first.cleanup("--list"), name+", whose folder")
+	first.cleanup()
 	require.NotContains(t, command(t, home, nil, engineName, "ps", "--all").stdout, name)
 	first.run("health")
 }
