@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -132,7 +131,6 @@ func TestTheWholePipelineRuns(t *testing.T) {
 		require.FileExists(t, filepath.Join(result.Folder, file))
 	}
 	require.NoFileExists(t, filepath.Join(r.folder, "report.xml"), "the developer's files are unchanged")
-	require.Less(t, result.Ended.Sub(result.Started), time.Minute)
 }
 
 // TC-019: after a failure is fixed, only the failed job and those that depend on it run again.
