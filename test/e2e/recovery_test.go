@@ -95,3 +95,11 @@ func restarts(t *testing.T) string {
 	return kubectl(t, "-n", "paws360", "get", "pods", "-l", "paws360.io/component in (backend,frontend)",
 		"-o", `jsonpath={range .items[*]}{.metadata.uid} {.status.containerStatuses[*].restartCount}{"\n"}{end}`)
 }
+
+func TestPsql_WaitsForTheNextLeader(t *testing.T) {
+	in(t, alone, "recovery")
+	ok(t, "chaos", "freeze", "postgres/leader")
+	defer ok(t, "chaos", "restore")
+	eventually(t, time.Minute, "the status names no leader", func() bool { return leaderNow(t) == "" })
+	require.Equal(t, "f\n", ok(t, "psql", "--", "-Atc", "SELECT pg_is_in_recovery()").stdout)
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/db/cache"
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
@@ -26,7 +27,7 @@ const redisTimeout = 5 * time.Minute
 
 // connect connects to the leader of PostgreSQL and to the Redis master.
 func (k Keeper) connect(ctx context.Context) (t target, err error) {
-	_, env, err := k.OwnEnvironment(ctx)
+	pod, err := k.Leader(ctx, naming.Postgres)
 	if err != nil {
 		return t, err
 	}
@@ -43,7 +44,7 @@ func (k Keeper) connect(ctx context.Context) (t target, err error) {
 	if err != nil {
 		return t, err
 	}
-	leader := cluster.Pod{Cluster: k.Config.Name, Namespace: k.Config.Namespace, Name: env.Status.Leader}
+	leader := cluster.Pod{Cluster: k.Config.Name, Namespace: k.Config.Namespace, Name: pod}
 	keys, err := cache.Connect(ctx, k.Workspace)
 	if err != nil {
 		return t, err

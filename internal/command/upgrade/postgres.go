@@ -36,8 +36,12 @@ func (u Upgrader) Postgres(ctx context.Context, wanted string) (r Result, err er
 	if u.Config.Source == "" {
 		return r, u.Config.NoSource()
 	}
+	leader, err := u.Leader(ctx, naming.Postgres)
+	if err != nil {
+		return r, err
+	}
 	var out bytes.Buffer
-	err = u.Exec(ctx, workspace.Exec{Pod: env.Status.Leader, Command: []string{"postgres", "--version"}, Out: &out})
+	err = u.Exec(ctx, workspace.Exec{Pod: leader, Command: []string{"postgres", "--version"}, Out: &out})
 	if err != nil {
 		return r, problem.New(problem.PatroniNoLeader, "the version of PostgreSQL is unknown").Because(err)
 	}

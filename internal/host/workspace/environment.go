@@ -26,6 +26,19 @@ func (w *Workspace) OwnEnvironment(ctx context.Context) (*kube.Client, *v1alpha1
 	return client, env, err
 }
 
+// Leader returns the pod that leads PostgreSQL or Redis. If there is none at the moment, it says so and waits.
+func (w *Workspace) Leader(ctx context.Context, database string) (string, error) {
+	client, env, err := w.OwnEnvironment(ctx)
+	if err != nil {
+		return "", err
+	}
+	if pod := kube.LeaderOf(env, database); pod != "" {
+		return pod, nil
+	}
+	w.Notify("Waiting up to %s for a leader of %s.", kube.LeaderTimeout, database)
+	return client.AwaitLeader(ctx, env, database)
+}
+
 // Environment returns the environment for commands that only read it. The cluster may belong to
 // another project.
 func (w *Workspace) Environment(ctx context.Context) (*v1alpha1.PawsEnvironment, error) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
@@ -70,13 +71,13 @@ func (m *Migrations) copy(ctx context.Context, admin *pgx.Conn, name string) err
 	if err != nil || !inUse {
 		return err
 	}
-	env, err := m.workspace.Environment(ctx)
+	leader, err := m.workspace.Leader(ctx, naming.Postgres)
 	if err != nil {
 		return err
 	}
 	const script = `set -o pipefail; PGDATABASE=$1 pg_dump --no-subscriptions --lock-wait-timeout=10s |
 		PGDATABASE=$2 psql --quiet --no-psqlrc --set=ON_ERROR_STOP=1 --single-transaction --file=- >/dev/null`
-	return m.workspace.Exec(ctx, workspace.Exec{Pod: env.Status.Leader, Command: []string{
+	return m.workspace.Exec(ctx, workspace.Exec{Pod: leader, Command: []string{
 		"env", "PGHOST=" + patroni.SocketDir, "PGUSER=" + patroni.Superuser, "bash", "-c", script, "copy", m.Name, name,
 	}})
 }

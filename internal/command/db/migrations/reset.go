@@ -9,6 +9,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/initdb"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -50,7 +51,11 @@ func (r *Reset) Run(ctx context.Context, out Output) error {
 	}
 	if scripts := initdb.New(r.Config, e); scripts != nil {
 		show := func(name string) { r.Notify("Running %s", name) }
-		if _, err := scripts.Run(ctx, r.env.Status.Leader, show); err != nil {
+		leader, err := r.Leader(ctx, naming.Postgres)
+		if err != nil {
+			return err
+		}
+		if _, err := scripts.Run(ctx, leader, show); err != nil {
 			return err
 		}
 	}

@@ -8,12 +8,10 @@ import (
 
 	"golang.org/x/term"
 
-	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
@@ -35,13 +33,13 @@ func Psql(ctx context.Context, w *workspace.Workspace, superuser bool, args []st
 	command := append(
 		[]string{"env", options, "psql", "-h", patroni.SocketDir, "-U", patroni.Superuser, "-d", db.Name},
 		args...)
-	return inPod(ctx, w, func(env *v1alpha1.PawsEnvironment) string { return env.Status.Leader }, command)
+	return onLeader(ctx, w, naming.Postgres, command)
 }
 
 // RedisCLI returns redis-cli on the Redis master, as the apps' user.
 func RedisCLI(ctx context.Context, w *workspace.Workspace, args []string) (*exec.Cmd, error) {
 	command := append([]string{"sh", "-c", redisShell, "redis-cli"}, args...)
-	return inPod(ctx, w, func(env *v1alpha1.PawsEnvironment) string { return env.Status.RedisMaster }, command)
+	return onLeader(ctx, w, naming.Redis, command)
 }
 
 // Etcdctl returns etcdctl on the first etcd member. Without arguments it shows all members.
@@ -49,22 +47,23 @@ func Etcdctl(ctx context.Context, w *workspace.Workspace, args []string) (*exec.
 	if len(args) == 0 {
 		args = []string{"endpoint", "status", "--cluster", "--write-out", "table"}
 	}
-	first := func(*v1alpha1.PawsEnvironment) string { return naming.Member(naming.Etcd, 1) }
-	return inPod(ctx, w, first, append([]string{"etcdctl"}, args...))
+	if _, _, err := w.OwnEnvironment(ctx); err != nil {
+		return nil, err
+	}
+	return inPod(ctx, w, naming.Member(naming.Etcd, 1), append([]string{"etcdctl"}, args...))
 }
 
-// inPod returns a command in a pod of the project's environment. It uses this process' terminal, if there is one.
-func inPod(
-	ctx context.Context, w *workspace.Workspace, pod func(*v1alpha1.PawsEnvironment) string, command []string,
-) (*exec.Cmd, error) {
-	_, env, err := w.OwnEnvironment(ctx)
+func onLeader(ctx context.Context, w *workspace.Workspace, database string, command []string) (*exec.Cmd, error) {
+	pod, err := w.Leader(ctx, database)
 	if err != nil {
 		return nil, err
 	}
-	target := cluster.Pod{Cluster: w.Config.Name, Namespace: env.Namespace, Name: pod(env)}
-	if target.Name == "" {
-		return nil, problem.New(problem.EnvironmentUnhealthy, "there is no leader at the moment")
-	}
+	return inPod(ctx, w, pod, command)
+}
+
+// inPod returns a command in a pod of the project's environment. It uses this process' terminal, if there is one.
+func inPod(ctx context.Context, w *workspace.Workspace, pod string, command []string) (*exec.Cmd, error) {
+	target := cluster.Pod{Cluster: w.Config.Name, Namespace: w.Config.Namespace, Name: pod}
 	e, err := w.Engine(ctx)
 	if err != nil {
 		return nil, err
