@@ -98,7 +98,7 @@ func restarts(t *testing.T) string {
 
 func TestPsql_WaitsForTheNextLeader(t *testing.T) {
 	in(t, alone, "recovery")
-	ok(t, "chaos", "freeze", "postgres/leader")
+	ok(t, "chaos", "freeze", "postgres/leader", "--yes")
 	defer ok(t, "chaos", "restore")
 	eventually(t, time.Minute, "the status names no leader", func() bool { return leaderNow(t) == "" })
 	require.Equal(t, "f\n", ok(t, "psql", "--", "-Atc", "SELECT pg_is_in_recovery()").stdout)
