@@ -26,10 +26,10 @@ func FuzzDatabaseURL_KeepsPassword(f *testing.F) {
 		outside := Outside{Postgres: "127.0.0.1:15432", Secrets: secrets}
 		settings := Settings{Namespace: "paws", PostgresReplicas: 3}
 		for address, hosts := range map[string]int{
-			outside.postgresURL():                           1,
-			postgresURL(settings, secrets, routeURL):        3,
-			postgresURL(settings, secrets, routeService):    1,
-			newPostgresProbe(settings, secrets, 1, nil).url: 1,
+			outside.postgresURL():                                                       1,
+			postgresURL(settings, secrets, routeURL):                                    3,
+			postgresURL(settings, secrets, routeService):                                1,
+			newPostgresProbe(settings, func() Secrets { return secrets }, 1, nil).url(): 1,
 		} {
 			config, err := pgx.ParseConfig(address)
 			require.NoError(t, err)

@@ -169,14 +169,7 @@ func (r *Run) driveBulk(ctx context.Context) {
 	c := &postgresClient{url: postgresURL(r.settings, r.secrets(), routeURL), name: "bulk"}
 	defer c.close()
 	for written := 0; written < maxBulk && ctx.Err() == nil; pause(ctx, bulkPace) {
-		attempt, cancel := context.WithTimeout(context.WithoutCancel(ctx), operationTimeout)
-		conn, err := c.connection(attempt)
-		if err == nil {
-			_, err = conn.Exec(attempt, "INSERT INTO drill_bulk VALUES ($1)", randomBytes(bulkRow))
-			err = c.closeOnError(err)
-		}
-		cancel()
-		if err != nil {
+		if _, err := c.exec(ctx, "INSERT INTO drill_bulk VALUES ($1)", randomBytes(bulkRow)); err != nil {
 			pause(ctx, operationTimeout/4)
 			continue
 		}

@@ -86,48 +86,56 @@ type connectError struct{ error }
 
 func (e connectError) Unwrap() error { return e.error }
 
-func (c *postgresClient) connection(ctx context.Context) (*pgx.Conn, error) {
+func (c *postgresClient) connect(ctx context.Context) error {
 	if c.conn != nil && !c.conn.IsClosed() {
-		return c.conn, nil
+		return nil
 	}
 	// The hosts are tried one after another, which takes longer than a statement.
 	connecting, cancel := context.WithTimeout(context.WithoutCancel(ctx), connectTimeout)
 	defer cancel()
 	conn, err := pgx.Connect(connecting, c.url)
 	if err != nil {
-		return nil, connectError{err}
+		return connectError{err}
 	}
 	c.conn = conn
 	c.server = conn.PgConn().Conn().RemoteAddr().String()
-	return conn, nil
+	return nil
+}
+
+// run runs a statement, and returns the address of its server. The statement's timeout begins after the login:
+// otherwise a client with slow logins would discard each connection unused.
+func (c *postgresClient) run(ctx context.Context, statement func(context.Context) error) (string, error) {
+	if err := c.connect(ctx); err != nil {
+		return "", err
+	}
+	running, cancel := context.WithTimeout(context.WithoutCancel(ctx), operationTimeout)
+	defer cancel()
+	err := statement(running)
+	if err != nil {
+		c.close() // its server may no longer be the leader
+	}
+	return c.server, err
+}
+
+func (c *postgresClient) exec(ctx context.Context, sql string, args ...any) (string, error) {
+	return c.run(ctx, func(ctx context.Context) error {
+		_, err := c.conn.Exec(ctx, sql, args...)
+		return err
+	})
+}
+
+func (c *postgresClient) query(ctx context.Context, sql string, args ...any) (int64, string, error) {
+	var value int64
+	server, err := c.run(ctx, func(ctx context.Context) error { return c.conn.QueryRow(ctx, sql, args...).Scan(&value) })
+	return value, server, err
 }
 
 func (c *postgresClient) write(ctx context.Context, value int64) (string, error) {
-	conn, err := c.connection(ctx)
-	if err != nil {
-		return "", err
-	}
-	_, err = conn.Exec(ctx, "INSERT INTO drill_writes VALUES ($1, $2)", c.name, value)
-	return c.server, c.closeOnError(err)
+	return c.exec(ctx, "INSERT INTO drill_writes VALUES ($1, $2)", c.name, value)
 }
 
 func (c *postgresClient) read(ctx context.Context) (int64, string, error) {
-	conn, err := c.connection(ctx)
-	if err != nil {
-		return 0, "", err
-	}
-	var value int64
-	err = conn.QueryRow(ctx, "SELECT coalesce(max(value), 0) FROM drill_writes WHERE client = $1", c.name).Scan(&value)
-	return value, c.server, c.closeOnError(err)
-}
-
-// closeOnError closes the connection after an error, because its server may no longer be the
-// leader.
-func (c *postgresClient) closeOnError(err error) error {
-	if err != nil {
-		c.close()
-	}
-	return err
+	return c.query(ctx, "SELECT coalesce(max(value), 0) FROM drill_writes WHERE client = $1", c.name)
 }
 
 func (c *postgresClient) close() {
@@ -161,22 +169,11 @@ func (*postgresClient) outcome(err error) drill.Outcome {
 type postgresRegister struct{ postgresClient }
 
 func (c *postgresRegister) write(ctx context.Context, value int64) (string, error) {
-	conn, err := c.connection(ctx)
-	if err != nil {
-		return "", err
-	}
-	_, err = conn.Exec(ctx, "UPDATE drill_register SET value = $1 WHERE id = 1", value)
-	return c.server, c.closeOnError(err)
+	return c.exec(ctx, "UPDATE drill_register SET value = $1 WHERE id = 1", value)
 }
 
 func (c *postgresRegister) read(ctx context.Context) (int64, string, error) {
-	conn, err := c.connection(ctx)
-	if err != nil {
-		return 0, "", err
-	}
-	var value int64
-	err = conn.QueryRow(ctx, "UPDATE drill_register SET value = value WHERE id = 1 RETURNING value").Scan(&value)
-	return value, c.server, c.closeOnError(err)
+	return c.query(ctx, "UPDATE drill_register SET value = value WHERE id = 1 RETURNING value")
 }
 
 // postgresFinal reads all rows of one member.

@@ -19,6 +19,8 @@ import (
 type Run struct {
 	settings Settings
 	secrets  Source
+	// switching has the lock of rotatingClient for each system.
+	switching sync.Map
 	*recorder
 
 	redisClients []string
@@ -98,7 +100,7 @@ func (r *Run) startClients(ctx context.Context) {
 		for _, route := range r.settings.routes(routeURL) {
 			name := fmt.Sprintf("postgres-%.3s-%d", route, i+1)
 			r.done.Go(func() {
-				r.drive(ctx, drill.Postgres, route, name, r.withRotation(func(secrets Secrets) (client, error) {
+				r.drive(ctx, drill.Postgres, route, name, r.withRotation(drill.Postgres, func(secrets Secrets) (client, error) {
 					return &postgresClient{url: postgresURL(r.settings, secrets, route), name: name}, nil
 				}))
 			})
@@ -107,14 +109,14 @@ func (r *Run) startClients(ctx context.Context) {
 			name := fmt.Sprintf("redis-%.3s-%d", route, i+1)
 			r.redisClients = append(r.redisClients, name)
 			r.done.Go(func() {
-				r.drive(ctx, drill.Redis, route, name, r.withRotation(func(secrets Secrets) (client, error) {
+				r.drive(ctx, drill.Redis, route, name, r.withRotation(drill.Redis, func(secrets Secrets) (client, error) {
 					return &redisClient{newRedis(r.settings, secrets, route), name}, nil
 				}))
 			})
 		}
 		name := fmt.Sprintf("etcd-%d", i+1)
 		r.done.Go(func() {
-			r.drive(ctx, drill.Etcd, routeEndpoints, name, r.withRotation(func(secrets Secrets) (client, error) {
+			r.drive(ctx, drill.Etcd, routeEndpoints, name, r.withRotation(drill.Etcd, func(secrets Secrets) (client, error) {
 				c, err := newEtcd(r.etcdApp(secrets), etcdEndpoints(r.settings)...)
 				return &etcdClient{c, name}, err
 			}))
@@ -130,8 +132,9 @@ func (r *Run) startClients(ctx context.Context) {
 }
 
 // withRotation returns a client that reconnects when the secrets change.
-func (r *Run) withRotation(make func(Secrets) (client, error)) client {
-	return &rotatingClient{source: r.secrets, make: make}
+func (r *Run) withRotation(system string, make func(Secrets) (client, error)) client {
+	switching, _ := r.switching.LoadOrStore(system, &sync.Mutex{})
+	return &rotatingClient{source: r.secrets, make: make, switching: switching.(*sync.Mutex)}
 }
 
 // registerClients is the number of clients that share a register: enough for overlapping
@@ -146,12 +149,12 @@ const (
 func (r *Run) startRegisters(ctx context.Context) {
 	for i := range registerClients {
 		r.done.Go(func() {
-			r.driveRegister(ctx, drill.Postgres, i, r.withRotation(func(secrets Secrets) (client, error) {
+			r.driveRegister(ctx, drill.Postgres, i, r.withRotation(drill.Postgres, func(secrets Secrets) (client, error) {
 				return &postgresRegister{postgresClient{url: postgresURL(r.settings, secrets, routeURL)}}, nil
 			}))
 		})
 		r.done.Go(func() {
-			r.driveRegister(ctx, drill.Etcd, i, r.withRotation(func(secrets Secrets) (client, error) {
+			r.driveRegister(ctx, drill.Etcd, i, r.withRotation(drill.Etcd, func(secrets Secrets) (client, error) {
 				c, err := newEtcd(r.etcdApp(secrets), etcdEndpoints(r.settings)...)
 				return &etcdRegisterClient{etcdClient{Client: c}}, err
 			}))
@@ -198,11 +201,11 @@ func (r *Run) startWatching(ctx context.Context) {
 		r.done.Go(func() { leader.follow(ctx, client) })
 	}
 	for i := int32(1); i <= r.settings.PostgresReplicas; i++ {
-		probe := newPostgresProbe(r.settings, r.secrets(), i, leader)
+		probe := newPostgresProbe(r.settings, r.secrets, i, leader)
 		r.done.Go(func() { r.watch(ctx, sampleInterval, probe.probe) })
 	}
 	for i := int32(1); i <= r.settings.RedisReplicas; i++ {
-		probe := newRedisProbe(r.settings, r.secrets(), i)
+		probe := newRedisProbe(r.settings, r.secrets, i)
 		r.done.Go(func() { r.watch(ctx, otherSampleInterval, probe.probe) })
 	}
 	for i := int32(1); i <= r.settings.EtcdReplicas; i++ {

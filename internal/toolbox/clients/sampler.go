@@ -57,32 +57,68 @@ func (r *recorder) watch(ctx context.Context, interval time.Duration, probe func
 // postgresProbe queries PostgreSQL and not Patroni: each request to Patroni would cost it a TLS
 // handshake, even during an election.
 type postgresProbe struct {
-	member, url string
-	lease       *lease
-	conn        *pgx.Conn
+	member string
+	// url has the current password.
+	url   func() string
+	lease *lease
+	conn  *pgx.Conn
+	// login gets the result of the login that is in progress.
+	login chan *pgx.Conn
 }
 
-func newPostgresProbe(s Settings, secrets Secrets, ordinal int32, l *lease) *postgresProbe {
+func newPostgresProbe(s Settings, secrets Source, ordinal int32, l *lease) *postgresProbe {
 	return &postgresProbe{
 		lease:  l,
 		member: naming.Member(naming.Postgres, ordinal),
-		url: databaseURL(
-			secrets.DatabaseUser,
-			secrets.Database,
-			memberAddress(s.Namespace, ordinal),
-			"connect_timeout=1&application_name=drill-watch&sslmode="+s.sslMode(),
-		),
+		url: func() string {
+			now := secrets()
+			return databaseURL(now.DatabaseUser, now.Database, memberAddress(s.Namespace, ordinal),
+				"application_name=drill-watch&sslmode="+s.sslMode())
+		},
 	}
+}
+
+// awaitLogin starts a login unless one is in progress, and waits for it until the sample ends. The login then
+// continues: on a busy machine, a new one for each sample would never end, and take the CPU from the clients.
+func (p *postgresProbe) awaitLogin(ctx context.Context) {
+	if p.login == nil {
+		login := make(chan *pgx.Conn, 1)
+		p.login = login
+		go func() { login <- p.connect(ctx) }()
+	}
+	select {
+	case p.conn = <-p.login:
+		p.login = nil
+	case <-ctx.Done():
+	}
+}
+
+// connect returns a connection, or nil. The member has to accept it within sampleTimeout, because its address can be
+// that of a deleted pod.
+func (p *postgresProbe) connect(sample context.Context) *pgx.Conn {
+	config, err := pgx.ParseConfig(p.url())
+	if err != nil {
+		return nil
+	}
+	lookup, dial := config.LookupFunc, config.DialFunc
+	config.LookupFunc = func(_ context.Context, host string) ([]string, error) { return lookup(sample, host) }
+	config.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
+		dialing, cancel := context.WithTimeout(ctx, sampleTimeout)
+		defer cancel()
+		return dial(dialing, network, address)
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(sample), operationTimeout)
+	defer cancel()
+	conn, _ := pgx.ConnectConfig(ctx, config) // the samples show that the member does not answer
+	return conn
 }
 
 func (p *postgresProbe) probe(ctx context.Context) drill.Sample {
 	sample := drill.Sample{System: drill.Postgres, Member: p.member, LagBytes: -1, Lease: p.lease.remaining(p.member)}
 	if p.conn == nil {
-		conn, err := pgx.Connect(ctx, p.url)
-		if err != nil {
+		if p.awaitLogin(ctx); p.conn == nil {
 			return sample
 		}
-		p.conn = conn
 	}
 	var recovering bool
 	// LagBytes is the WAL position here. positionsToLags converts it into the distance to the
@@ -131,10 +167,11 @@ type redisProbe struct {
 	client *redis.Client
 }
 
-func newRedisProbe(s Settings, secrets Secrets, ordinal int32) *redisProbe {
+func newRedisProbe(s Settings, secrets Source, ordinal int32) *redisProbe {
 	member := naming.Member(naming.Redis, ordinal)
 	address := net.JoinHostPort(naming.MemberHost(s.Namespace, naming.Redis, ordinal), strconv.Itoa(naming.PortRedis))
-	o := redisOptions(address, s.redisUser(), secrets.Redis, s.tls())
+	o := redisOptions(address, "", "", s.tls())
+	o.CredentialsProvider = func() (string, string) { return s.redisUser(), secrets().Redis }
 	o.DialTimeout, o.ReadTimeout, o.WriteTimeout = sampleTimeout, sampleTimeout, sampleTimeout
 	return &redisProbe{member: member, client: redis.NewClient(o)}
 }

@@ -61,41 +61,49 @@ func Files(folder string) Source {
 	}
 }
 
-// rotatingClient creates a new client when the secrets change. Like a restarted pod of an app, it
-// switches to the new secrets while the old ones are still valid.
+// rotatingClient creates a new client when the secrets change. Like the pods of an app, the clients of a system
+// switch one at a time, while the old secrets are still valid. If all logged in at once, none would write meanwhile.
 type rotatingClient struct {
 	source Source
 	make   func(Secrets) (client, error)
-	used   Secrets
-	client client
+	// switching is shared by the clients of a system.
+	switching *sync.Mutex
+	used      Secrets
+	client    client
 }
 
-func (c *rotatingClient) current() (client, error) {
-	if now := c.source(); c.client == nil || now != c.used {
-		fresh, err := c.make(now)
-		if err != nil {
-			return nil, connectError{err}
+// run runs an operation of c.client. The first one with new secrets is part of the switch, because it logs in.
+func (c *rotatingClient) run(operation func() error) error {
+	now := c.source()
+	if c.client != nil {
+		if now == c.used || !c.switching.TryLock() {
+			return operation()
 		}
-		c.close()
-		c.used, c.client = now, fresh
+		defer c.switching.Unlock()
 	}
-	return c.client, nil
+	fresh, err := c.make(now)
+	if err != nil {
+		return connectError{err}
+	}
+	c.close()
+	c.used, c.client = now, fresh
+	return operation()
 }
 
-func (c *rotatingClient) write(ctx context.Context, value int64) (string, error) {
-	inner, err := c.current()
-	if err != nil {
-		return "", err
-	}
-	return inner.write(ctx, value)
+func (c *rotatingClient) write(ctx context.Context, value int64) (server string, err error) {
+	err = c.run(func() (err error) {
+		server, err = c.client.write(ctx, value)
+		return err
+	})
+	return server, err
 }
 
-func (c *rotatingClient) read(ctx context.Context) (int64, string, error) {
-	inner, err := c.current()
-	if err != nil {
-		return 0, "", err
-	}
-	return inner.read(ctx)
+func (c *rotatingClient) read(ctx context.Context) (value int64, server string, err error) {
+	err = c.run(func() (err error) {
+		value, server, err = c.client.read(ctx)
+		return err
+	})
+	return value, server, err
 }
 
 func (c *rotatingClient) outcome(err error) drill.Outcome {
