@@ -139,11 +139,7 @@ func TestEverySecretIsReplacedUnderClients(t *testing.T) {
 			tally.Acknowledged, tally.Failed, tally.Unknown, tally.WriteGap)
 		require.Zero(t, tally.Lost, "%s over %s", tally.System, tally.Route)
 		if tally.System == drill.App {
-			// The drill's client gives up after 2 s, which the first answer of a new JVM can take. The other one waits.
-			require.Len(t, tally.Errors, tally.Failed)
-			for _, text := range tally.Errors {
-				require.Contains(t, text, "context deadline exceeded")
-			}
+			require.Zero(t, tally.Failed, "requests to the application: %v", tally.Errors)
 		}
 	}
 	after := secretsNow(t)
