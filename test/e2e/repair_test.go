@@ -111,6 +111,24 @@ func TestPostgresReplica_CopiesLeaderAfterDataLoss(t *testing.T) {
 	healthy(t, 3*time.Minute)
 }
 
+// holdCopy stops pg_basebackup after its first file, and Patroni, which would otherwise clean up.
+const holdCopy = `until [ -e /data/pgdata*/backup_label ]; do sleep 0.01; done
+pkill -STOP pg_basebackup && pkill -STOP -f '[p]ython3 /usr/bin/patroni'`
+
+func TestPostgresReplica_RepeatsAnInterruptedCopy(t *testing.T) {
+	in(t, alone, "repairs")
+	replica := anyReplica(t)
+	// One command, because the copy can begin at once.
+	inPod(t, replica, "timeout", "3m", "bash", "-c", "until rm -rf /data/pgdata; do :; done\n"+holdCopy)
+	kubectl(t, "-n", "paws360", "delete", "pod", replica, "--force", "--grace-period=0")
+	eventually(t, longTimeout, "the replica has started from a new copy", func() bool {
+		_, err := tryKubectl(t, "-n", "paws360", "exec", replica, "--", "test", "-e", "/data/pgdata/backup_label.old")
+		return err == nil
+	})
+	healthy(t, longTimeout)
+	require.NotContains(t, inPod(t, replica, "ls", "/data"), "partial")
+}
+
 // Without a standby, Patroni would let any client of replication confirm a commit.
 func TestPostgres_OnlyMembersConfirmACommit(t *testing.T) {
 	in(t, alone, "repairs")

@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/paws360/pawskind/internal/member/inpod"
@@ -64,11 +66,7 @@ func Clone(ctx context.Context, arguments []string) error {
 	if folder == "" || connection == "" {
 		return errors.New("usage: clone --datadir=FOLDER --connstring=CONNECTION")
 	}
-	if err := run(exec.CommandContext(ctx, "pg_basebackup", "--pgdata="+folder, "--dbname="+connection,
-		"--wal-method=stream", "--checkpoint=fast", "--no-sync", "--no-password")); err != nil {
-		return err
-	}
-	if err := run(exec.CommandContext(ctx, "sync", "-f", folder)); err != nil {
+	if err := copyLeader(ctx, folder, connection); err != nil {
 		return err
 	}
 	for _, word := range strings.Fields(connection) {
@@ -77,6 +75,27 @@ func Clone(ctx context.Context, arguments []string) error {
 		}
 	}
 	return nil
+}
+
+// copyLeader fills a missing or empty folder by renaming a complete copy. Patroni would neither start nor replace a
+// copy that the end of its pod has interrupted.
+func copyLeader(ctx context.Context, folder, connection string) error {
+	partial := folder + ".partial"
+	if err := os.RemoveAll(partial); err != nil {
+		return fmt.Errorf("delete an interrupted copy: %w", err)
+	}
+	defer func() { _ = os.RemoveAll(partial) }()
+	if err := run(exec.CommandContext(ctx, "pg_basebackup", "--pgdata="+partial, "--dbname="+connection,
+		"--wal-method=stream", "--checkpoint=fast", "--no-sync", "--no-password")); err != nil {
+		return err
+	}
+	if err := run(exec.CommandContext(ctx, "sync", "-f", partial)); err != nil {
+		return err
+	}
+	if err := syscall.Rename(partial, folder); err != nil { // os.Rename refuses to replace an empty folder
+		return fmt.Errorf("rename the copy to %s: %w", folder, err)
+	}
+	return run(exec.CommandContext(ctx, "sync", filepath.Dir(folder)))
 }
 
 func option(arguments []string, name string) string {
