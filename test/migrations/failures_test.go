@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/db/flyway"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // prepared is a new database, with one file for each text.
@@ -47,7 +48,7 @@ const deferredKey = "CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (
 	"CREATE TABLE c (id int REFERENCES p DEFERRABLE INITIALLY DEFERRED)"
 
 func TestTry_EndsAsApplyDoes(t *testing.T) {
-	server, usual := startPostgres(t), flyway.SettingsOf(nil)
+	server, usual := built.Postgres(t), flyway.SettingsOf(nil)
 	for _, texts := range [][]string{
 		{"CREATE FUNCTION one() RETURNS int BEGIN ATOMIC SELECT 1; END;", "CREATE TABLE t (a int DEFAULT one())"},
 		{"CREATE TYPE m AS ENUM ('a'); CREATE TABLE t (m m)", "ALTER TYPE m ADD VALUE 'b'", "INSERT INTO t VALUES ('b')"},
@@ -80,7 +81,7 @@ func TestTry_EndsAsApplyDoes(t *testing.T) {
 }
 
 func TestApply_LooksUpWhatAFailureLeaves(t *testing.T) {
-	server, usual := startPostgres(t), flyway.SettingsOf(nil)
+	server, usual := built.Postgres(t), flyway.SettingsOf(nil)
 	for text, want := range map[string]string{
 		"DROP TABLE t; SELECT wrong":                    "",
 		"DROP TABLE t; COMMIT; BEGIN; SELECT wrong":     "what it did before its own COMMIT stays",

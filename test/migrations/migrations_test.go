@@ -18,10 +18,11 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/db/flyway"
 	"github.com/paws360/pawskind/internal/command/db/migrations"
+	"github.com/paws360/pawskind/test/built"
 )
 
 func TestMigrationsAreThoseOfFlyway(t *testing.T) {
-	server := startPostgres(t)
+	server := built.Postgres(t)
 	realFlyway := startFlyway(t)
 	admin := connect(t, server, "postgres")
 	defer func() { _ = admin.Close(context.Background()) }()
