@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -25,7 +26,9 @@ type event struct {
 type test struct {
 	output, measured []string
 	// began is set if the test has waited for its turn.
-	began             time.Time
+	began time.Time
+	// ended is the time of the result's line. Its event can be late: go test holds it back until a test reports again.
+	ended             time.Time
 	cpu               cpuTimes
 	chosen, elsewhere bool
 }
@@ -64,6 +67,9 @@ func (r *report) add(e event) {
 	case "start", "run", "cont":
 		t.cpu = readCPU()
 	case "output":
+		if strings.HasPrefix(e.Output, "--- ") {
+			t.ended = e.Time
+		}
 		if line := strings.TrimSpace(e.Output); !strings.HasPrefix(line, "=== ") && !strings.HasPrefix(line, "--- SKIP") {
 			t.output = append(t.output, e.Output)
 		}
@@ -107,7 +113,7 @@ func (r *report) end(name string, t *test, e event) {
 	}
 	seconds, l := e.Elapsed, loadSince(t.cpu)
 	if !t.began.IsZero() {
-		seconds = e.Time.Sub(t.began).Seconds()
+		seconds = cmp.Or(t.ended, e.Time).Sub(t.began).Seconds()
 	}
 	fmt.Fprintf(r.times, "%s\t%s\t%.1f\t%s\t%s\t%s\t%s\n", name, result, seconds, l.busy, l.stolen, l.average,
 		strings.Join(t.measured, "; "))
