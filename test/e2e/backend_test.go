@@ -57,7 +57,7 @@ func TestConnectionPools_HaveTheSpecifiedSizes(t *testing.T) {
 
 // NFR-PERF-003: a session is in Redis for 24 hours, and the next instance of the backend knows it.
 func TestSession_OutlivesTheBackend(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "restarts")
 	user, session := signIn(t)
 	ok(t, "restart", "backend", "--yes")
 	response := send(t, http.MethodGet, "/api/session", session, "")

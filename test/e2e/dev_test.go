@@ -130,7 +130,7 @@ func TestTC015RebuildOfTheBackend(t *testing.T) {
 
 // TC-016: migrations agree with the app's own Flyway, in both directions.
 func TestTC016Migrations(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "restarts")
 	develop(t)
 	status := ok(t, "migrate", "status").stdout
 	require.Equal(t, 2, strings.Count(status, "applied"), "the backend's Flyway has applied two:\n%s", status)

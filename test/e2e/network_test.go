@@ -89,7 +89,7 @@ done 2>/dev/null; exit 1`
 // A force-deleted pod disappears from the API at once, but runs for seconds more. A leader needs new connections in
 // this time to hand over, also without the operator. The test suspends kubelet, so that the pods run until it is done.
 func TestForceDeletedMember_ReachesItsPeers(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "restarts")
 	addressOf := func(pod string) string {
 		return kubectl(t, "-n", "paws360", "get", "pod", pod, "-o", "jsonpath={.status.podIP}")
 	}

@@ -97,7 +97,7 @@ func deleteData(t *testing.T, pod, what string) {
 
 // A replica without its data copies the leader's.
 func TestPostgresReplica_CopiesLeaderAfterDataLoss(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "restarts")
 	replica := "patroni-1"
 	if leaderNow(t) == replica {
 		replica = "patroni-2"

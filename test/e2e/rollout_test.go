@@ -15,7 +15,7 @@ import (
 
 // TC-017: restarting one service does not restart other pods.
 func TestTC017SelectiveRestart(t *testing.T) {
-	in(t, alone)
+	in(t, alone, "restarts")
 	before := podIDs(t)
 	ok(t, "restart", "redis", "--yes")
 	healthy(t, 2*time.Minute)

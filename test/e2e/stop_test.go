@@ -102,7 +102,7 @@ func requireTestData(t *testing.T) {
 // TC-024: data survives stop and start, and the deletion of the cluster. Both also work while a
 // process is frozen, which normal signals cannot kill.
 func TestTC024DataPersistence(t *testing.T) {
-	in(t, ends)
+	in(t, ends, "restarts")
 	writeTestData(t)
 	ok(t, "chaos", "freeze", "sentinel/3", "--yes", "--fault-name", "still")
 	mustMake(t, "local-stop")

@@ -19,9 +19,11 @@ import (
 	"github.com/paws360/pawskind/internal/command/db/flyway"
 	"github.com/paws360/pawskind/internal/command/db/migrations"
 	"github.com/paws360/pawskind/test/built"
+	"github.com/paws360/pawskind/test/slice"
 )
 
 func TestMigrationsAreThoseOfFlyway(t *testing.T) {
+	slice.Of(t, "flyway")
 	server := built.Postgres(t)
 	realFlyway := startFlyway(t)
 	admin := connect(t, server, "postgres")

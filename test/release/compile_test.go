@@ -7,11 +7,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/packages"
+
+	"github.com/paws360/pawskind/test/slice"
 )
 
 // The types of all own code are checked for the other system and the other CPU of a release. That finds what does
 // not compile, and needs less time than to compile it.
 func TestPrograms_CompileForOtherPlatforms(t *testing.T) {
+	slice.Of(t, "arm64")
 	inCluster := []string{"./cmd/manager", "./cmd/agent", "./cmd/member", "./cmd/toolbox", "./cmd/pause"}
 	for platform, programs := range map[string][]string{
 		"linux/arm64":  append(inCluster, "./cmd/pawskind"),
