@@ -143,10 +143,14 @@ func TestPostgres_OnlyMembersConfirmACommit(t *testing.T) {
 		return strings.Contains(names, "any member")
 	})
 	ok(t, "chaos", "restore")
-	healthy(t, 2*time.Minute)
-	eventually(t, time.Minute, "it knows them again", func() bool {
-		return !strings.Contains(sql("SHOW synchronous_standby_names"), "any member")
+	// The standbys confirm commits at once, but cannot take over until Patroni has recorded them.
+	eventually(t, 2*time.Minute, "a standby would take over", func() bool {
+		h, _ := report(t)
+		return h.Failover.Ready
 	})
+	require.Contains(t, ok(t, "etcdctl", "--", "get", "/service/paws360/sync").stdout, `"sync_standby":"patroni-`)
+	require.NotContains(t, sql("SHOW synchronous_standby_names"), "any member")
+	healthy(t, 2*time.Minute)
 }
 
 // copyLeader replaces a replica's data by a new copy of the leader, as Patroni does, and stops before PostgreSQL

@@ -55,7 +55,8 @@ func (s *sharedStack) prepare(t *testing.T, next stage) {
 	s.user, s.stage = t, next
 }
 
-// awaitRest waits until the stack is healthy, without pods that still end. Otherwise it returns what is wrong.
+// awaitRest waits until the stack is healthy and ready for a failover, without pods that still end. Otherwise it
+// returns what is wrong.
 func awaitRest(t *testing.T) (problem string) {
 	t.Helper()
 	words := []string{"health", "--wait", "--timeout", "2m"}
@@ -68,6 +69,9 @@ func awaitRest(t *testing.T) (problem string) {
 	becomes(t, time.Minute, func() bool {
 		problem, _ = tryKubectl(t, "-n", "paws360", "get", "pods", "-o",
 			`jsonpath={range .items[?(@.metadata.deletionTimestamp)]}{.metadata.name} does not end. {end}`)
+		if h, _ := report(t); !h.Failover.Ready {
+			problem += "No failover would work: " + h.Failover.Message
+		}
 		return problem == ""
 	})
 	return problem

@@ -111,7 +111,11 @@ func (o *Observer) probe(
 	var apps []health.Component
 	var appsErr error
 	var wg sync.WaitGroup
-	wg.Go(func() { s.Etcd = o.Etcd.Probe(ctx, env.Namespace, members, MemberTimeout) })
+	var voters *patroni.Voters
+	wg.Go(func() {
+		s.Etcd = o.Etcd.Probe(ctx, env.Namespace, members, MemberTimeout)
+		voters = o.fetchVoters(ctx, env.Namespace, s.Etcd)
+	})
 	wg.Go(func() {
 		s.Postgres = o.Postgres.Probe(
 			ctx,
@@ -129,6 +133,7 @@ func (o *Observer) probe(
 	if appsErr != nil {
 		return Snapshot{}, appsErr
 	}
+	s.Postgres.Voters = voters
 	s.Report = o.report(env, s, apps)
 	s.Report.Failover, s.Report.Gap = judgeFailover(env.Spec, s), o.lastGap(env)
 	if err := o.explainUnplaced(ctx, env.Namespace, &s.Report); err != nil {

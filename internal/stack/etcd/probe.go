@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -68,6 +69,12 @@ func (f Facts) AllUp(n int32) bool {
 		}
 	}
 	return true
+}
+
+// Leader returns the ordinal of the leader that most members follow, or 0 if it has not answered.
+func (f Facts) Leader() int32 {
+	leader, _ := agreedLeader(f)
+	return int32(slices.IndexFunc(f.Members, func(m MemberFacts) bool { return m.Err == "" && m.ID == leader })) + 1
 }
 
 // Access has the CA certificates to trust and root's passwords, the current one first. During a rotation there
@@ -240,6 +247,34 @@ func (p *Prober) Remove(ctx context.Context, namespace string, via int32, id uin
 		return fmt.Errorf("remove etcd member %x: %w", id, err)
 	}
 	return nil
+}
+
+// Get returns the value that a member has for a key, or nil. If the request fails, it tries a new connection once: a
+// rotation ends the login, and a deleted pod the connection.
+func (p *Prober) Get(ctx context.Context, namespace string, via int32, key string) ([]byte, error) {
+	value, err := p.getOnce(ctx, namespace, via, key)
+	if err != nil && ctx.Err() == nil {
+		return p.getOnce(ctx, namespace, via, key)
+	}
+	return value, err
+}
+
+func (p *Prober) getOnce(ctx context.Context, namespace string, via int32, key string) ([]byte, error) {
+	c, err := p.client(namespace, via)
+	if err != nil {
+		return nil, err
+	}
+	answer, err := c.Get(ctx, key, clientv3.WithSerializable())
+	if err != nil {
+		if !errors.Is(ctx.Err(), context.Canceled) { // others use the connection, too
+			p.drop(namespace, via, c)
+		}
+		return nil, fmt.Errorf("read the key %s: %w", key, err)
+	}
+	if len(answer.Kvs) == 0 {
+		return nil, nil
+	}
+	return answer.Kvs[0].Value, nil
 }
 
 // DeleteEmpty deletes a key if it exists without a value, and reports whether it did.

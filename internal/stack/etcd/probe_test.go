@@ -131,3 +131,10 @@ func TestProbe_SeesARestartedMemberAtOnce(t *testing.T) {
 func TestAdd_FailsWithoutAPassword(t *testing.T) {
 	require.ErrorContains(t, NewProber().Add(t.Context(), "paws360", 1, 2), "the password of root is not known yet")
 }
+
+func TestFacts_LeaderIsThatOfTheMajority(t *testing.T) {
+	facts := Facts{Members: []MemberFacts{{ID: 7, LeaderID: 7}, {ID: 8, LeaderID: 9}, {ID: 9, LeaderID: 9}}}
+	require.EqualValues(t, 3, facts.Leader())
+	facts.Members = []MemberFacts{{ID: 7}, {Err: "does not answer"}}
+	require.Zero(t, facts.Leader())
+}

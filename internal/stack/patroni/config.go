@@ -30,6 +30,8 @@ const (
 	namespace = "/service/"
 	// LeaderKey is the etcd key with the leader's name.
 	LeaderKey = namespace + Scope + "/leader"
+	// SyncKey is the etcd key with the synchronous standbys.
+	SyncKey = namespace + Scope + "/sync"
 	// InitializeKey is the etcd key of the member that creates a new cluster. It is empty until that has succeeded.
 	InitializeKey = namespace + Scope + "/initialize"
 )

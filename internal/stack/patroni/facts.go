@@ -88,6 +88,8 @@ func (m MemberFacts) Leads() bool { return m.Role == "primary" && m.State == "ru
 type Facts struct {
 	Time    time.Time
 	Members []MemberFacts
+	// Voters is nil if they could not be read from etcd.
+	Voters *Voters
 }
 
 // Member returns the facts of the named member.

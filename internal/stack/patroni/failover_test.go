@@ -18,7 +18,20 @@ func TestFailoverObstacle(t *testing.T) {
 		"healthy": {func(*patroni.Facts) {}, ""},
 		"one standby is enough": {func(f *patroni.Facts) {
 			f.Members[1].Err = "does not answer"
+			f.Voters.Names, f.Voters.Quorum = []string{"patroni-3"}, 0
 		}, ""},
+		"a lost standby is still a voter": {func(f *patroni.Facts) {
+			f.Members[1].Err = "does not answer"
+		}, "Patroni's election would wait for patroni-2"},
+		"the standbys have just returned": {func(f *patroni.Facts) {
+			f.Voters.Names, f.Voters.Quorum = nil, 0
+		}, "Patroni has not yet recorded patroni-2 or patroni-3 as a synchronous standby"},
+		"the voters are those of the leader before": {func(f *patroni.Facts) {
+			f.Voters.Leader, f.Voters.Names = "patroni-2", []string{"patroni-1", "patroni-3"}
+		}, "Patroni has not yet recorded patroni-2 or patroni-3 as a synchronous standby"},
+		"the voters are unknown": {func(f *patroni.Facts) {
+			f.Voters = nil
+		}, "Patroni's synchronous standbys could not be read from etcd"},
 		"no leader": {func(f *patroni.Facts) { f.Members[0].Role = "replica" }, "PostgreSQL has 0 leaders"},
 		"paused":    {func(f *patroni.Facts) { f.Members[0].Paused = true }, "Patroni is paused"},
 		"the lock has ended while the machine slept": {func(f *patroni.Facts) {
@@ -44,4 +57,11 @@ func TestFailoverObstacle(t *testing.T) {
 			require.Equal(t, test.want, patroni.FailoverObstacle(spec, facts))
 		})
 	}
+}
+
+func TestFailoverObstacle_NeedsNoVotersWithoutSynchronousMode(t *testing.T) {
+	facts := healthy()
+	facts.Voters = &patroni.Voters{}
+	spec := v1alpha1.PostgresSpec{SynchronousMode: v1alpha1.SynchronousOff, Patroni: v1alpha1.PatroniSpec{LoopWait: 10}}
+	require.Empty(t, patroni.FailoverObstacle(spec, facts))
 }

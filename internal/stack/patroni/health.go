@@ -184,14 +184,20 @@ func judgeSynchronous(spec v1alpha1.PostgresSpec, facts Facts) health.Synchronou
 		Message: "commits are confirmed by one of: " + strings.Join(acknowledge, ", ")}
 }
 
-// outsideQuorum returns the members that run and stream, but on which no commit counts yet. Connections of other
-// programs, such as backups, are left out: Patroni never adds them to the quorum.
+// outsideQuorum returns the members that run and stream, but do not count yet for commits or for an election.
+// Connections of other programs, such as backups, are left out: Patroni never adds them to the quorum.
 func outsideQuorum(spec v1alpha1.PostgresSpec, facts Facts, leader MemberFacts) []string {
 	var names []string
 	for _, m := range facts.Members {
 		standby, connected := connection(leader, m.Name)
-		if spec.SynchronousMode == v1alpha1.SynchronousQuorum && m.State == "running" &&
-			connected && standby.State == "streaming" && !acknowledges(leader, m.Name) {
+		if m.State != "running" || !connected || standby.State != "streaming" {
+			continue
+		}
+		waits := spec.SynchronousMode == v1alpha1.SynchronousQuorum
+		if acknowledges(leader, m.Name) {
+			waits = facts.Voters != nil && !facts.Voters.has(leader.Name, m.Name)
+		}
+		if waits {
 			names = append(names, m.Name)
 		}
 	}

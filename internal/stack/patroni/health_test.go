@@ -15,7 +15,8 @@ func seconds(s float64) *float64 { return &s }
 // healthy returns the facts of a leader with two standbys that stream.
 func healthy() patroni.Facts {
 	now := time.Unix(1_800_000_000, 0)
-	return patroni.Facts{Time: now, Members: []patroni.MemberFacts{
+	voters := &patroni.Voters{Leader: "patroni-1", Names: []string{"patroni-2", "patroni-3"}, Quorum: 1}
+	return patroni.Facts{Time: now, Voters: voters, Members: []patroni.MemberFacts{
 		{
 			Name:        "patroni-1",
 			State:       "running",
@@ -252,6 +253,13 @@ func TestVerdict_NamesStreamingMembersOutsideTheQuorum(t *testing.T) {
 		"in the quorum":                {v1alpha1.SynchronousQuorum, func(*patroni.Facts) {}, nil},
 		"not yet in the quorum":        {v1alpha1.SynchronousQuorum, asynchronous, []string{"patroni-3"}},
 		"without quorum one is enough": {v1alpha1.SynchronousOn, asynchronous, nil},
+		"it confirms commits before it is a voter": {v1alpha1.SynchronousQuorum, func(f *patroni.Facts) {
+			f.Voters.Names = []string{"patroni-2"}
+		}, []string{"patroni-3"}},
+		"the same without quorum": {v1alpha1.SynchronousOn, func(f *patroni.Facts) {
+			asynchronous(f)
+			f.Voters.Names = nil
+		}, []string{"patroni-2"}},
 		"it is catching up": {v1alpha1.SynchronousQuorum, func(f *patroni.Facts) {
 			f.Members[0].Standbys[1] = patroni.Standby{Name: "patroni-3", State: "catchup", SyncState: "async"}
 		}, nil},

@@ -78,9 +78,9 @@ func (s *Stage) AwaitStandby(ctx context.Context, database string) error {
 	err := s.AwaitHealth(ctx, func(component string) bool { return component == database })
 	if err == nil {
 		_, err = s.client.AwaitEnvironment(ctx, s.namespace, s.Env.Name, func(env *v1alpha1.PawsEnvironment) bool {
-			// With one member of the other database, it is never true.
+			// If both databases have one member, it is never true.
 			return meta.IsStatusConditionTrue(env.Status.Conditions, v1alpha1.ConditionFailoverReady) ||
-				min(env.Spec.Postgres.Replicas, env.Spec.Redis.Replicas) < 2
+				max(env.Spec.Postgres.Replicas, env.Spec.Redis.Replicas) < 2
 		})
 	}
 	if err != nil {
