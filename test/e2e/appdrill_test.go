@@ -26,7 +26,7 @@ func drillBackend(t *testing.T, database string) {
 }
 
 func TestDrillApp_ReachesAnAppUnderDev(t *testing.T) {
-	in(t, alone, "pipeline")
+	in(t, alone, "drills-3")
 	develop(t)
 	session, err := devloop.Start(filepath.Join(checkout, "bin/pawskind"), home)
 	require.NoError(t, err)

@@ -8,7 +8,7 @@ import (
 
 // The data is taken to another major version and back.
 func TestUpgrade_ToAnotherMajorVersion(t *testing.T) {
-	in(t, alone, "data")
+	in(t, alone, "major-version")
 	_, err := database(t).Exec(t.Context(), "CREATE TABLE upgraded AS SELECT generate_series(1, 1000) AS n")
 	require.NoError(t, err)
 	require.NoError(t, cache(t).Set(t.Context(), "kept", "yes", 0).Err())

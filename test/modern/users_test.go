@@ -112,7 +112,7 @@ func testZFS(t *testing.T, u user) {
 }
 
 func testPodman(t *testing.T) {
-	slice.Of(t, "modern-1")
+	slice.Of(t, "modern-3")
 	u := startPodman(t)
 	p := newProject(t, u, u.home+"/fedora")
 	t.Log(p.pawskind(t, "doctor", "--platform"))
