@@ -84,14 +84,15 @@ func TestCutOffReplica_IsCopiedAgain(t *testing.T) {
 	psql(t, leader, "SELECT pg_reload_conf()")
 	psql(t, leader,
 		"SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE slot_name = '"+slot+"' AND active")
-	eventually(t, time.Minute, "its slot is gone with the WAL", func() bool { // as Patroni drops it after half an hour
-		_, err := tryPsql(t, leader, `DO $$BEGIN
-			PERFORM pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '`+slot+`';
-			FOR n IN 1..4 LOOP INSERT INTO cut_off VALUES (n); PERFORM pg_switch_wal(); END LOOP;
-		END$$`)
+	psql(t, leader,
+		"DO $$BEGIN FOR n IN 1..4 LOOP INSERT INTO cut_off VALUES (n); PERFORM pg_switch_wal(); END LOOP; END$$")
+	// Patroni's next loop creates the slot again, and a new slot keeps the WAL since the last checkpoint.
+	psql(t, leader, "CHECKPOINT")
+	eventually(t, time.Minute, "its slot is gone", func() bool { // as Patroni drops it after half an hour
+		_, err := tryPsql(t, leader,
+			"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '"+slot+"'")
 		return err == nil
 	})
-	psql(t, leader, "CHECKPOINT")
 	psql(t, leader, "CHECKPOINT")
 	ok(t, "chaos", "restore", "away")
 	eventually(t, 4*time.Minute, "the replica has the leader's data", func() bool {
