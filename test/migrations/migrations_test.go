@@ -63,7 +63,7 @@ func TestMigrationsAreThoseOfFlyway(t *testing.T) {
 // bodies are the texts of migrations; %d is a number that no other file has.
 var bodies = []string{
 	"CREATE TABLE t%d (a int);\nINSERT INTO t%[1]d VALUES (1);\n",
-	"CREATE TABLE t%d (a int);\r\n-- done",
+	"\ufeffCREATE TABLE t%d (a int);\r\n-- done",
 	"CREATE TABLE t%d (a text DEFAULT '${color}');",
 	"CREATE TABLE IF NOT EXISTS shared (a int); INSERT INTO shared VALUES (%d)",
 	"VACUUM; -- %d",
