@@ -81,6 +81,12 @@ type Failover struct {
 	Message string `json:"message"`
 }
 
+// Pending reports whether there is a standby to wait for. There is none with single members, and an older operator
+// gives no verdict.
+func (f Failover) Pending() bool {
+	return !f.Ready && f.Reason != v1alpha1.ReasonSingleMember && f.Reason != ""
+}
+
 // Isolation is the verdict on whether the network blocks what no NetworkPolicy allows. It does not affect the health of
 // components.
 type Isolation struct {

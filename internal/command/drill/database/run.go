@@ -283,8 +283,8 @@ func (r *Runner) healthy(ctx context.Context, k *clientSet, writing bool) (bool,
 		return false, "the operator is still changing something"
 	}
 	if !writing {
-		waiting := strings.Join(report.Synchronous.Waiting, ", ")
-		return waiting == "", "not a synchronous PostgreSQL standby yet: " + waiting
+		why := standbyObstacle(report)
+		return why == "", why
 	}
 	counts, err := k.progress(ctx)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/health"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
@@ -34,6 +35,17 @@ func pending(env *v1alpha1.PawsEnvironment) string {
 		return "the operator has not seen the change"
 	}
 	return ready.Message
+}
+
+// standbyObstacle returns why the standbys are not ready for a fault, or "".
+func standbyObstacle(report *health.Report) string {
+	if waiting := report.Synchronous.Waiting; len(waiting) > 0 {
+		return "not a synchronous PostgreSQL standby yet: " + strings.Join(waiting, ", ")
+	}
+	if report.Failover.Pending() {
+		return report.Failover.Message
+	}
+	return ""
 }
 
 // unsettled names a pod that is terminating, missing or not ready; "" if there is none. The health

@@ -10,6 +10,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 // Recovery is complete only when all replaced pods are ready, not while the API does not show the
@@ -67,4 +68,15 @@ func TestPending_GivesAReasonWhileTheOperatorIsIdle(t *testing.T) {
 	require.Equal(t, "the certificates have expired", pending(env))
 	env.Generation++
 	require.Equal(t, "the operator has not seen the change", pending(env))
+}
+
+func TestStandbyObstacle_HoldsTheFaultUntilAFailoverWouldWork(t *testing.T) {
+	report := &health.Report{Failover: health.Failover{Reason: v1alpha1.ReasonNoStandbyReady, Message: "not read"}}
+	require.Equal(t, "not read", standbyObstacle(report))
+	report.Failover.Reason = v1alpha1.ReasonSingleMember
+	require.Empty(t, standbyObstacle(report))
+	report.Failover = health.Failover{Ready: true, Reason: v1alpha1.ReasonStandbysReady, Message: "ready"}
+	require.Empty(t, standbyObstacle(report))
+	report.Synchronous.Waiting = []string{"patroni-3"}
+	require.Equal(t, "not a synchronous PostgreSQL standby yet: patroni-3", standbyObstacle(report))
 }

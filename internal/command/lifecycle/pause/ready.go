@@ -7,7 +7,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/ci/services"
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -50,8 +49,7 @@ func awaitWrites(ctx context.Context, w *workspace.Workspace) error {
 	return nil
 }
 
-// awaitFailover waits until a standby would take over if a leader failed. It returns the last report. That of an older
-// operator has no verdict, so there is nothing to wait for.
+// awaitFailover waits until a standby would take over if a leader failed. It returns the last report.
 func awaitFailover(
 	ctx context.Context, ask func(context.Context) (*health.Report, error),
 ) (report *health.Report, err error) {
@@ -61,12 +59,10 @@ func awaitFailover(
 			return err
 		}
 		report = latest
-		switch verdict := report.Failover; {
-		case verdict.Ready, verdict.Reason == v1alpha1.ReasonSingleMember, verdict.Reason == "":
-			return nil
-		default:
-			return errors.New(verdict.Message)
+		if report.Failover.Pending() {
+			return errors.New(report.Failover.Message)
 		}
+		return nil
 	})
 	return report, err
 }
