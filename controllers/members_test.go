@@ -95,6 +95,10 @@ func TestEtcdLeader(t *testing.T) {
 	require.Equal(t, "etcd-3", etcdLeader(s))
 	require.Equal(t, int32(3), leaderOrdinal(s.snapshot.Etcd))
 	require.Equal(t, int32(1), leaderOrdinal(etcd.Facts{}))
+
+	s.snapshot.Etcd.Members[0] = etcd.MemberFacts{Name: "etcd-1", ID: 1, LeaderID: 1}
+	s.snapshot.Etcd.Members[1].Learner = false
+	require.Equal(t, "etcd-3", etcdLeader(s), "etcd-1 has not noticed the election")
 }
 
 func TestOr(t *testing.T) {

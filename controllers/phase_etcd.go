@@ -216,25 +216,13 @@ func (r *Reconciler) hasIdentity(ctx context.Context, namespace string, step etc
 // leaderOrdinal returns the ordinal of etcd's leader, or 1 if it is unknown. Changes of the membership go
 // to the leader: another member would forward a promotion without the user's identity, which the leader
 // refuses.
-func leaderOrdinal(facts etcd.Facts) int32 {
-	for i, m := range facts.Members {
-		if m.Err == "" && m.ID != 0 && m.ID == m.LeaderID {
-			return int32(i) + 1
-		}
-	}
-	return 1
-}
+func leaderOrdinal(facts etcd.Facts) int32 { return max(facts.Leader(), 1) }
 
 func etcdLeader(s *scope) string {
-	if s.snapshot == nil {
+	if s.snapshot == nil || s.snapshot.Etcd.Leader() == 0 {
 		return ""
 	}
-	for _, m := range s.snapshot.Etcd.Members {
-		if m.Err == "" && m.ID != 0 && m.ID == m.LeaderID {
-			return m.Name
-		}
-	}
-	return ""
+	return s.snapshot.Etcd.Members[s.snapshot.Etcd.Leader()-1].Name
 }
 
 func (r *Reconciler) moveEtcdLeader(ctx context.Context, s *scope, leader string) error {
