@@ -11,20 +11,24 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
 )
 
-// member serves logins and status requests, and counts connections.
+// member serves logins, reads and status requests, and counts connections.
 type member struct {
 	etcdserverpb.UnimplementedMaintenanceServer
 	etcdserverpb.UnimplementedAuthServer
+	etcdserverpb.UnimplementedKVServer
 	// protected is set if requests need a login. Until then, a login has no token.
 	protected bool
 	net.Listener
 	*grpc.Server
 	connections atomic.Int32
+	// refusals is the number of reads that will fail.
+	refusals atomic.Int32
 }
 
 func (m *member) Accept() (net.Conn, error) {
@@ -66,12 +70,20 @@ func (m *member) Status(ctx context.Context, _ *etcdserverpb.StatusRequest) (*et
 	return &etcdserverpb.StatusResponse{Header: &etcdserverpb.ResponseHeader{MemberId: 7}}, nil
 }
 
+func (m *member) Range(context.Context, *etcdserverpb.RangeRequest) (*etcdserverpb.RangeResponse, error) {
+	if m.refusals.Add(-1) >= 0 {
+		return nil, rpctypes.ErrGRPCAuthFailed
+	}
+	return &etcdserverpb.RangeResponse{Kvs: []*mvccpb.KeyValue{{Value: []byte("value")}}}, nil
+}
+
 func startMember(t *testing.T, address string) *member {
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", address)
 	require.NoError(t, err)
 	m := &member{Listener: listener, Server: grpc.NewServer()}
 	etcdserverpb.RegisterMaintenanceServer(m.Server, m)
 	etcdserverpb.RegisterAuthServer(m.Server, m)
+	etcdserverpb.RegisterKVServer(m.Server, m)
 	go func() { _ = m.Serve(m) }()
 	t.Cleanup(m.Stop)
 	return m
@@ -109,6 +121,22 @@ func TestDefragment_LogsInAgain(t *testing.T) {
 	require.NoError(t, p.Defragment(t.Context(), "paws360", 1))
 	m.protected = true
 	require.NoError(t, p.Defragment(t.Context(), "paws360", 1))
+}
+
+func TestGet_TriesANewConnectionOnce(t *testing.T) {
+	m := startMember(t, "127.0.0.1:0")
+	p := NewProber()
+	p.Endpoint = func(string, int32) string { return "http://" + m.Addr().String() }
+	p.Use("paws360", 1, Access{Passwords: []string{"secret"}, Version: "1"})
+	m.refusals.Store(1)
+	value, err := p.Get(t.Context(), "paws360", 1, "key")
+	require.NoError(t, err)
+	require.Equal(t, "value", string(value))
+	require.EqualValues(t, 2, m.connections.Load())
+
+	m.refusals.Store(2)
+	_, err = p.Get(t.Context(), "paws360", 1, "key")
+	require.ErrorIs(t, err, rpctypes.ErrAuthFailed)
 }
 
 // The previous connection would wait before it reconnects.
