@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"os/exec"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -82,8 +84,13 @@ func TestTC040SleepRecovery(t *testing.T) {
 	ok(t, "up")
 	healthy(t, time.Minute)
 	require.Equal(t, before, restarts(t), "the application recovers without a restart")
-	require.Regexp(t, `The stack was paused for \d+s until .* Patroni was woken on .* Nothing was restarted.`,
-		ok(t, "health").stdout)
+	var gap string
+	becomes(t, time.Minute, func() bool {
+		gap = regexp.MustCompile(`(?m)^The .* until .*`).FindString(ok(t, "health").stdout)
+		return !strings.Contains(gap, "still trying")
+	})
+	require.Regexp(t, `The stack was paused for \d+s until \S+ `+
+		`Patroni was woken on patroni-1, patroni-2, patroni-3. Nothing was restarted.`, gap)
 	conn := database(t)
 	_, err := conn.Exec(t.Context(), "CREATE TEMP TABLE awake (n int)")
 	require.NoError(t, err)

@@ -53,8 +53,9 @@ func (o *Observer) watchClock(ctx context.Context, env func() *v1alpha1.PawsEnvi
 		// Sub uses the monotonic clock, unless Round has removed its reading.
 		if gap := findGap(now.Sub(previous), now.Round(0).Sub(previous.Round(0))); gap != nil {
 			gap.Until = now.UTC()
-			gap.Woken = o.wake(ctx, env())
+			gap.NotWoken = patroniMembers(env())
 			o.gaps.Store(client.ObjectKeyFromObject(env()), gap)
+			go o.wakeAfter(ctx, env(), gap)
 		}
 		previous = now
 	}
@@ -69,20 +70,39 @@ func (o *Observer) lastGap(env *v1alpha1.PawsEnvironment) *health.Gap {
 	return nil
 }
 
-// wake makes Patroni on every member run its loop now. It returns the members that have answered.
-func (o *Observer) wake(ctx context.Context, env *v1alpha1.PawsEnvironment) []string {
+func patroniMembers(env *v1alpha1.PawsEnvironment) []string {
+	var names []string
+	for i := range env.Spec.Postgres.Replicas {
+		names = append(names, naming.Member(naming.Postgres, i+1))
+	}
+	return names
+}
+
+// wakeAfter asks each member until it answers, or until reports no longer have this gap. All timers of the machine
+// expire at once after a gap, so the first answers of the API server and of Patroni can be late.
+func (o *Observer) wakeAfter(ctx context.Context, env *v1alpha1.PawsEnvironment, gap *health.Gap) {
+	for o.lastGap(env) == gap {
+		next := gap.WithWoken(o.wake(ctx, env, gap.NotWoken))
+		o.gaps.CompareAndSwap(client.ObjectKeyFromObject(env), gap, &next)
+		if gap = &next; len(gap.NotWoken) == 0 || sleep.For(ctx, tick) != nil {
+			return
+		}
+	}
+}
+
+// wake makes Patroni on the members run its loop now. It returns those that have answered.
+func (o *Observer) wake(ctx context.Context, env *v1alpha1.PawsEnvironment, members []string) []string {
 	ctx, cancel := context.WithTimeout(ctx, MemberTimeout)
 	defer cancel()
 	secrets, err := o.Credentials(ctx, env)
 	if err != nil {
 		return nil
 	}
-	answered := make([]string, env.Spec.Postgres.Replicas)
+	passwords := secrets.CurrentAndPrevious(naming.KeyPatroniPassword)
+	answered := make([]string, len(members))
 	var wg sync.WaitGroup
-	for i := range answered {
+	for i, member := range members {
 		wg.Go(func() {
-			member := naming.Member(naming.Postgres, int32(i)+1)
-			passwords := secrets.CurrentAndPrevious(naming.KeyPatroniPassword)
 			if o.Postgres.Wake(ctx, env.Namespace, member, passwords) == nil {
 				answered[i] = member
 			}
