@@ -48,15 +48,24 @@ func (u user) command(program string, args ...string) *exec.Cmd {
 	return command
 }
 
-// try runs a program, and returns all that it printed.
+// commandLimit ends a command that hangs, while there is still time to report it.
+const commandLimit = 30 * time.Minute
+
+// try runs a program, and returns all that it printed. If it hangs, the test fails with that and its goroutines.
 func (u user) try(t *testing.T, program string, args ...string) (string, error) {
 	t.Helper()
 	began := time.Now()
-	out, err := u.command(program, args...).CombinedOutput()
+	var out strings.Builder
+	command := u.command(program, args...)
+	command.Stdout, command.Stderr, command.WaitDelay = &out, &out, time.Minute
+	require.NoError(t, command.Start())
+	limit := time.AfterFunc(commandLimit, func() { _ = command.Process.Signal(syscall.SIGQUIT) })
+	err := command.Wait()
+	require.True(t, limit.Stop(), "%s %s hangs\n%s", program, strings.Join(args, " "), &out)
 	if program == "pawskind" {
 		t.Logf("pawskind %s: %.0f s", strings.Join(args, " "), time.Since(began).Seconds())
 	}
-	return string(out), err
+	return out.String(), err
 }
 
 func (u user) run(t *testing.T, program string, args ...string) string {
