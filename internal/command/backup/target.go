@@ -12,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/db/cache"
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
@@ -52,7 +53,7 @@ func (k Keeper) connect(ctx context.Context) (t target, err error) {
 	return target{redis: keys.WithTimeout(redisTimeout), postgres: k.restorer(pgtools.Server{
 		Socket: patroni.SocketDir,
 		Run: func(ctx context.Context, in io.Reader, out io.Writer, command ...string) error {
-			return e.Stream(ctx, in, out, leader.Exec([]string{"-i"}, command...)...)
+			return e.Exec(ctx, engine.Process{Target: leader, In: in, Out: out}, command...)
 		},
 		Connect: func(ctx context.Context, database string) (*pgx.Conn, error) {
 			config := admin.Config()

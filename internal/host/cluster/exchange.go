@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/paws360/pawskind/internal/host/engine"
 )
 
 //go:embed exchange.sh
@@ -27,7 +29,7 @@ func (c *Cluster) Exchange(ctx context.Context, namespace string, swap func() er
 		for _, n := range nodes {
 			group.Go(func() error {
 				// A file, because the script also runs by a timer.
-				return c.engine.Stream(ctx, strings.NewReader(exchangeScript), nil, "exec", "--interactive", n.Name,
+				return c.engine.Exec(ctx, engine.Process{Target: engine.Container(n.Name), In: strings.NewReader(exchangeScript)},
 					"bash", "-c", `cat >"$0" && exec bash "$0" "$@"`, "/run/pawskind-exchange.sh", step, DataPath, namespace)
 			})
 		}

@@ -116,7 +116,7 @@ func (e *Engine) Output(ctx context.Context, args ...string) ([]byte, error) {
 }
 
 // Stream runs an engine command with the given input and output. With a context that nobody can cancel, signals to
-// pawskind do not reach the command either.
+// pawskind do not reach the command either. For exec with an input, use Exec.
 func (e *Engine) Stream(ctx context.Context, in io.Reader, out io.Writer, args ...string) error {
 	command := exec.CommandContext(ctx, e.Kind, args...)
 	if ctx.Done() == nil { // Ctrl-C in a terminal ends all processes of the group

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/bake"
 )
 
@@ -111,8 +112,9 @@ func (b *Builder) importImages(ctx context.Context, to destination, write func(i
 	archive, writer := io.Pipe()
 	go func() { writer.CloseWithError(write(writer)) }()
 	defer func() { _ = archive.Close() }() // ends write if the import has ended early
+	importing := engine.Process{Target: engine.Container(to.node), In: archive}
 	// Without --local, the images take twice as long, through containerd's transfer service. The containerd image store
 	// saves the index of all platforms, but the layers of only one.
-	return b.Engine.Stream(ctx, archive, nil, "exec", "-i", to.node, "ctr", "--namespace=k8s.io", "images", "import",
+	return b.Engine.Exec(ctx, importing, "ctr", "--namespace=k8s.io", "images", "import",
 		"--local", "--platform="+b.Engine.Platform(), "--snapshotter="+cmp.Or(to.snapshotter, "overlayfs"), "--digests", "-")
 }

@@ -259,7 +259,7 @@ func (s *Scripts) variables() []byte {
 // exec runs a command in the leader's pod.
 func (s *Scripts) exec(ctx context.Context, pod string, in io.Reader, out io.Writer, command ...string) error {
 	target := cluster.Pod{Cluster: s.cluster, Namespace: s.namespace, Name: pod}
-	return s.engine.Stream(ctx, in, out, target.Exec([]string{"-i"}, command...)...)
+	return s.engine.Exec(ctx, engine.Process{Target: target, In: in, Out: out}, command...)
 }
 
 func (s *Scripts) digest(file string) (string, error) {

@@ -34,8 +34,8 @@ func Fill(ctx context.Context, e *engine.Engine, node string, volumes []Volume) 
 		fmt.Fprintln(&list, v.Folder)
 	}
 	var out strings.Builder
-	folders := strings.NewReader(list.String())
-	if err := e.Stream(ctx, folders, &out, "exec", "-i", node, "sh", "-c", stateScript); err != nil {
+	listing := engine.Process{Target: engine.Container(node), In: strings.NewReader(list.String()), Out: &out}
+	if err := e.Exec(ctx, listing, "sh", "-c", stateScript); err != nil {
 		return fmt.Errorf("list the volumes: %w", err)
 	}
 	states := strings.Split(strings.TrimSuffix(out.String(), "\n"), "\n")
@@ -87,7 +87,8 @@ func fill(ctx context.Context, e *engine.Engine, node string, v Volume) (bool, e
 		copied <- err
 		_ = writer.CloseWithError(err)
 	}()
-	err = e.Stream(ctx, reader, nil, "exec", "-i", node, "sh", "-c", fillScript, "sh", v.Folder, v.Image)
+	unpacking := engine.Process{Target: engine.Container(node), In: reader}
+	err = e.Exec(ctx, unpacking, "sh", "-c", fillScript, "sh", v.Folder, v.Image)
 	_ = reader.Close()
 	if failed := <-copied; failed != nil && missing.MatchString(failed.Error()) {
 		return false, e.Run(ctx, "exec", node, "sh", "-c", emptyScript, "sh", v.Folder, v.Image) // as Docker does

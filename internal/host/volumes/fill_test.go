@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/host/engine/enginetest"
 )
 
 // shell runs a script of the node on this machine.
@@ -55,4 +57,13 @@ func TestScripts_KeepFilesFromElsewhere(t *testing.T) {
 	folder := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "row"), nil, 0o600))
 	require.Equal(t, "kept\n", shell(t, strings.NewReader(folder+"\n"), stateScript))
+}
+
+// With an empty input, docker exec -i sometimes never ends.
+func TestFill_UnpacksNothingIfTheImageLacksTheFolder(t *testing.T) {
+	e := enginetest.New(t, "docker", `cp*) echo 'Could not find the file /uploads in container' >&2; exit 1 ;;`)
+	uploads := Volume{Folder: "/data", Image: "web:1", Target: "/uploads"}
+	require.NoError(t, Fill(t.Context(), e.Engine, "node", []Volume{uploads}))
+	require.Contains(t, e.Calls(), emptyScript)
+	require.NotContains(t, e.Calls(), fillScript)
 }

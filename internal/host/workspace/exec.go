@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/engine"
 )
 
 // Exec is a command in a pod of the environment.
@@ -23,5 +24,5 @@ func (w *Workspace) Exec(ctx context.Context, c Exec) error {
 		return err
 	}
 	pod := cluster.Pod{Cluster: w.Config.Name, Namespace: w.Config.Namespace, Name: c.Pod}
-	return e.Stream(ctx, c.In, c.Out, pod.Exec([]string{"-i"}, c.Command...)...)
+	return e.Exec(ctx, engine.Process{Target: pod, In: c.In, Out: c.Out}, c.Command...)
 }

@@ -67,7 +67,7 @@ type pipe struct {
 
 // run runs a command in the container.
 func (c container) run(ctx context.Context, p pipe, command ...string) error {
-	return c.engine.Stream(ctx, p.in, p.out, append([]string{"exec", "--interactive", c.name}, command...)...)
+	return c.engine.Exec(ctx, engine.Process{Target: engine.Container(c.name), In: p.in, Out: p.out}, command...)
 }
 
 // script runs a Bash script in the container.

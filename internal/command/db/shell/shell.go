@@ -6,8 +6,6 @@ import (
 	"os"
 	"os/exec"
 
-	"golang.org/x/term"
-
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -68,9 +66,5 @@ func inPod(ctx context.Context, w *workspace.Workspace, pod string, command []st
 	if err != nil {
 		return nil, err
 	}
-	flag := "-i"
-	if term.IsTerminal(int(os.Stdin.Fd())) && term.IsTerminal(int(os.Stdout.Fd())) {
-		flag = "-it"
-	}
-	return exec.CommandContext(ctx, e.Kind, target.Exec([]string{flag}, command...)...), nil
+	return exec.CommandContext(ctx, e.Kind, target.Exec(inputFlags(os.Stdin, os.Stdout), command...)...), nil
 }
