@@ -51,7 +51,9 @@ func TestRolloutMembers(t *testing.T) {
 		{Name: "etcd-4"},                 // is being replaced
 		{Name: "etcd-5"},                 // degraded is not healthy
 		{Name: "etcd-6"},                 // was not probed
-	}, rolloutMembers(pods, verdicts, "new", "etcd-2"))
+	}, rolloutMembers(pods, verdicts, rolling{
+		set: &appsv1.StatefulSet{Status: appsv1.StatefulSetStatus{UpdateRevision: "new"}}, leader: "etcd-2",
+	}))
 }
 
 // A second member was once restarted while the pod of the first did not exist.

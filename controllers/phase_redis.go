@@ -78,20 +78,9 @@ func (r *Reconciler) manageRedis(
 	if err != nil {
 		return found, err
 	}
-	for _, roll := range []rolling{
-		{
-			set: servers, component: naming.Redis, leader: s.snapshot.Report.RedisMaster,
-			handOver: func(string) error { return r.Observer.Redis.Failover(ctx, redisConfig(s)) },
-		},
-		{set: sentinels, component: naming.Sentinel},
-	} {
-		rolled, err := r.roll(ctx, s, roll)
-		found.add(rolled)
-		if err != nil {
-			return found, err
-		}
-	}
-	return found, nil
+	rolled, err := r.rollRedis(ctx, s, servers, sentinels)
+	found.add(rolled)
+	return found, err
 }
 
 func (r *Reconciler) reconnectRedis(ctx context.Context, s *scope, wrong []redis.WrongPeer) (result, error) {
@@ -118,7 +107,7 @@ func (r *Reconciler) masterStays(ctx context.Context, s *scope) (bool, result) {
 	}
 	found := progressing(2*time.Second, "Redis: failover before the master's pod is removed")
 	if master != "" {
-		if err := r.Observer.Redis.Failover(ctx, redisConfig(s)); err != nil {
+		if err := r.Observer.Redis.Failover(ctx, redisConfig(s), master); err != nil {
 			found.add(progressing(0, "Redis: failover from %s failed: %v", master, err))
 		}
 	}

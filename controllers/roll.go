@@ -21,6 +21,8 @@ type rolling struct {
 	// leader is restarted last, after handOver moved its role away; empty if no member has such a role.
 	leader   string
 	handOver func(leader string) error
+	// stuck is an unhealthy member that only a restart repairs; empty if there is none.
+	stuck string
 }
 
 // roll restarts the outdated members of a StatefulSet one at a time, the leader last.
@@ -43,15 +45,18 @@ func (r *Reconciler) roll(ctx context.Context, s *scope, c rolling) (result, err
 		return progressing(time.Second, "%s: waiting for a restarted member", c.component), nil
 	}
 	verdicts, _ := s.snapshot.Component(c.component)
-	action, name := rollout.Next(rolloutMembers(list, verdicts, c.set.Status.UpdateRevision, c.leader))
+	action, name := rollout.Next(rolloutMembers(list, verdicts, c))
 	switch action {
 	case rollout.HandOver:
 		err := c.handOver(name)
 		r.failpoint(failHandedOver)
 		return progressing(2*time.Second, "%s: moving the leadership away from %s", c.component, name), err
 	case rollout.Replace:
-		r.Recorder.Eventf(s.env, nil, corev1.EventTypeNormal, "Replacing", "Replace",
-			"%s runs an older revision and is restarted", name)
+		why := "runs an older revision"
+		if name == c.stuck {
+			why = "cannot recover by itself"
+		}
+		r.Recorder.Eventf(s.env, nil, corev1.EventTypeNormal, "Replacing", "Replace", "%s %s and is restarted", name, why)
 		err := r.deletePod(ctx, s.env.Namespace, name)
 		r.failpoint(failReplaced)
 		return progressing(2*time.Second, "%s: restarting %s", c.component, name), err
@@ -79,8 +84,10 @@ func allProbed(list []corev1.Pod, want int, probed time.Time) bool {
 	return len(list) >= want
 }
 
+func revisionOf(pod *corev1.Pod) string { return pod.Labels[appsv1.ControllerRevisionHashLabelKey] }
+
 // rolloutMembers combines the pods of a component with the verdicts on them.
-func rolloutMembers(list []corev1.Pod, verdicts health.Component, revision, leader string) []rollout.Member {
+func rolloutMembers(list []corev1.Pod, verdicts health.Component, c rolling) []rollout.Member {
 	healthy := map[string]bool{}
 	for _, m := range verdicts.Members {
 		healthy[m.Name] = m.Health == v1alpha1.Healthy
@@ -88,11 +95,12 @@ func rolloutMembers(list []corev1.Pod, verdicts health.Component, revision, lead
 	members := make([]rollout.Member, 0, len(list))
 	for i := range list {
 		pod := &list[i]
+		due := revisionOf(pod) != c.set.Status.UpdateRevision || pod.Name == c.stuck
 		members = append(members, rollout.Member{
 			Name:     pod.Name,
-			Outdated: pod.Labels["controller-revision-hash"] != revision && pod.DeletionTimestamp.IsZero(),
+			Outdated: due && pod.DeletionTimestamp.IsZero(),
 			Healthy:  healthy[pod.Name] && pods.IsReady(pod),
-			Leader:   pod.Name == leader,
+			Leader:   pod.Name == c.leader,
 		})
 	}
 	return members

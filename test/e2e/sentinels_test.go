@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -38,6 +39,63 @@ func TestSentinels_CorrectMixedUpReplicas(t *testing.T) {
 			require.Regexp(t, `(?s)ip\s+`+replica+`\.\S+\s.*?runid\s+`+runID[:40], known, "%s reached %s", sentinel, replica)
 		}
 	}
+}
+
+// An update restarts all servers and Sentinels. If its failover is cut off, the old master returns, and the writes of
+// the new one are lost.
+func TestRedisUpdate_FailsOverOnce(t *testing.T) {
+	in(t, alone, "operator")
+	const outdated = "controller-revision-hash=outdated"
+	for range 3 { // a restart meets the failover only in some updates
+		old, before := statusField(t, "redisMaster"), sentinelEpoch(t, "sentinel-1")
+		kubectl(t, "-n", "paws360", "label", "--overwrite", "pod",
+			"redis-1", "redis-2", "redis-3", "sentinel-1", "sentinel-2", "sentinel-3", outdated)
+		eventually(t, 3*time.Minute, "all pods are new", func() bool {
+			return kubectl(t, "-n", "paws360", "get", "pods", "-l", outdated, "-o", "jsonpath={.items[*].metadata.name}") == ""
+		})
+		healthy(t, 2*time.Minute)
+		require.NotEqual(t, old, statusField(t, "redisMaster"))
+		require.Equal(t, before+1, sentinelEpoch(t, "sentinel-1"), "one failover")
+	}
+}
+
+// Sentinels accept only a configuration with a higher epoch. One that has another master in the same epoch would send
+// its clients to a replica forever.
+func TestSentinelWithAnotherMaster_IsRepaired(t *testing.T) {
+	in(t, alone, "operator")
+	master, wrong := statusField(t, "redisMaster"), "redis-1"
+	if master == wrong {
+		wrong = "redis-2"
+	}
+	logged := func(text string) func() bool {
+		return func() bool {
+			log, _ := tryKubectl(t, "-n", "paws360", "logs", "sentinel-1")
+			return strings.Contains(log, text)
+		}
+	}
+	// While the others are frozen, it cannot ask them at its start.
+	onNode(t, "pkill", "-STOP", "redis-sentinel")
+	resume := func() { onNode(t, "pkill", "-CONT", "redis-sentinel") }
+	defer resume()
+	swap := fmt.Sprintf(`s/%[1]s\./swapped./; s/%[2]s\./%[1]s./; s/swapped\./%[2]s./`, master, wrong)
+	inPod(t, "sentinel-1", "sed", "-i", swap, "/data/sentinel.conf")
+	ok(t, "chaos", "crash", "sentinel/1", "--yes")
+	eventually(t, 2*time.Minute, "it watches a replica", logged("watches "+wrong))
+	resume()
+
+	eventually(t, 2*time.Minute, "it has restarted and asked the others", logged("the other Sentinels announce "+master))
+	healthy(t, time.Minute)
+	require.Equal(t, master, statusField(t, "redisMaster"))
+	require.Contains(t, sentinelCommand(t, "sentinel-1", "get-master-addr-by-name", "mymaster"), master+".")
+}
+
+// sentinelEpoch returns the version of a Sentinel's configuration. Each failover raises it.
+func sentinelEpoch(t *testing.T, pod string) int {
+	t.Helper()
+	words := strings.Fields(sentinelCommand(t, pod, "master", "mymaster"))
+	epoch, err := strconv.Atoi(words[slices.Index(words, "config-epoch")+1])
+	require.NoError(t, err)
+	return epoch
 }
 
 // sentinelCommand sends a subcommand of SENTINEL to a pod.

@@ -30,6 +30,9 @@ func StartSentinel(ctx context.Context) error {
 	master, state := conf.State(string(previous))
 	if master == "" {
 		master = m.findMaster(ctx)
+	} else if agreed := m.overruling(ctx, replication.View{Master: master, Epoch: conf.Epoch(state)}); agreed != "" {
+		m.logf("the other Sentinels announce %s, not %s", agreed, master)
+		master, state = agreed, conf.WithoutReplicas(state)
 	}
 	sentinel := conf.Sentinel{
 		TLS: m.tls, Data: m.data, Host: m.pod.Host(), Master: master, Name: os.Getenv(MasterNameVariable),
@@ -45,6 +48,14 @@ func StartSentinel(ctx context.Context) error {
 	m.logf("watches %s", master)
 	syscall.Umask(0o077)
 	return inpod.Exec("redis-sentinel", []string{file}, m.names.Environment(), lock)
+}
+
+// overruling asks the other Sentinels whether they overrule the stored master. It waits only briefly, because they may
+// all be starting. If this one stays wrong, the operator restarts it.
+func (m *member) overruling(ctx context.Context, own replication.View) string {
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	return m.views(ctx).Overrule(own, m.Sentinels)
 }
 
 // findMaster returns the master for a Sentinel without state: from the other Sentinels, or from the replicas if all of

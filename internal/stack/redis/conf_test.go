@@ -134,3 +134,10 @@ func TestSentinelFile_KeepsTheStateUnderANewName(t *testing.T) {
 	require.Contains(t, file,
 		"sentinel config-epoch shopset 7\nsentinel known-replica shopset redis-1 6379\nsentinel current-epoch 7\n")
 }
+
+func TestSentinelState_ForAnotherMaster(t *testing.T) {
+	const own = "sentinel myid abc\nsentinel current-epoch 9\nsentinel config-epoch mymaster 7\n"
+	state := own + "sentinel known-replica mymaster redis-2 6379\n"
+	require.Equal(t, int64(7), conf.Epoch(state))
+	require.Equal(t, own, conf.WithoutReplicas(state))
+}

@@ -17,3 +17,6 @@ func OnlyMaster(f Facts) int32 { return f.onlyMaster() }
 
 // Alone reports whether no server except the master answers.
 func Alone(f Facts, master string) bool { return f.alone(master) }
+
+// Replaced reports whether the Sentinels announce another master than the named one, or are about to.
+func Replaced(f Facts, master string) bool { return f.replaced(master) }

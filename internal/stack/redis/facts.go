@@ -126,6 +126,33 @@ func (f Facts) lag(master, member string) *float64 {
 // failingOver reports whether the Sentinel leads a failover.
 func (s SentinelFacts) failingOver() bool { return strings.Contains(s.Flags, "failover_in_progress") }
 
+// FailingOver reports whether a Sentinel leads a failover.
+func (f Facts) FailingOver() bool { return slices.ContainsFunc(f.Sentinels, SentinelFacts.failingOver) }
+
+// StuckSentinel returns the name of a Sentinel that will never learn the master which a majority announces, or "".
+// Sentinels accept only a configuration with a higher epoch. One keeps another master in the same epoch if two of them
+// led a failover in it, or if it could not resolve the new master's name (sentinelProcessHelloMessage in sentinel.c).
+func StuckSentinel(sentinels int32, facts Facts) string {
+	host, found := facts.agreedMaster(sentinels)
+	if !found || facts.FailingOver() {
+		return ""
+	}
+	for _, s := range facts.Sentinels {
+		if s.Err == "" && s.Master != host && slices.ContainsFunc(facts.Sentinels, func(other SentinelFacts) bool {
+			return other.Master == host && other.Epoch == s.Epoch
+		}) {
+			return s.Name
+		}
+	}
+	return ""
+}
+
+// agreedMaster returns the host that most Sentinels announce, and whether they are a majority and it is a master.
+func (f Facts) agreedMaster(sentinels int32) (string, bool) {
+	host, votes := announcedMaster(f)
+	return host, votes > int(sentinels)/2 && f.ordinalOfMaster(memberOf(host)) != 0
+}
+
 // NextReset returns the ordinal of the Sentinel that should forget removed members. Only one is reset at a time, and
 // only while every other Sentinel knows all members: after a reset, a Sentinel knows no replica that it could promote.
 func NextReset(replicas, sentinels int32, facts Facts) (ordinal int32, due bool) {
@@ -144,11 +171,8 @@ func NextReset(replicas, sentinels int32, facts Facts) (ordinal int32, due bool)
 // announces, and that master's host. Sentinels correct only replicas that they know from the master. They do not know a
 // replica that guessed its master at its first start, nor one that was new during a failover.
 func StrayReplica(sentinels int32, facts Facts) (ordinal int32, master string, found bool) {
-	host, votes := announcedMaster(facts)
-	isMaster := slices.ContainsFunc(facts.Servers, func(s ServerFacts) bool {
-		return s.Err == "" && s.Role == "master" && s.Name == memberOf(host)
-	})
-	if votes <= int(sentinels)/2 || !isMaster {
+	host, agreed := facts.agreedMaster(sentinels)
+	if !agreed {
 		return 0, "", false
 	}
 	for i, s := range facts.Servers {

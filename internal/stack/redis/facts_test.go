@@ -39,3 +39,28 @@ func TestStrayReplica(t *testing.T) {
 		})
 	}
 }
+
+func TestStuckSentinel(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*redis.Facts)
+		stuck  string
+	}{
+		"another master in the same epoch": {func(*redis.Facts) {}, "sentinel-2"},
+		"all agree":                        {func(f *redis.Facts) { f.Sentinels[1].Master = host("redis-1") }, ""},
+		"it will learn from the others":    {func(f *redis.Facts) { f.Sentinels[1].Epoch = 3 }, ""},
+		"the others will learn from it":    {func(f *redis.Facts) { f.Sentinels[1].Epoch = 5 }, ""},
+		"it ends a failover":               {func(f *redis.Facts) { f.Sentinels[1].Flags += ",failover_in_progress" }, ""},
+		"the others announce a replica":    {func(f *redis.Facts) { f.Servers[0].Role = "slave" }, ""},
+		"the others are no majority":       {func(f *redis.Facts) { f.Sentinels[2].Err = "does not answer" }, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			facts := healthyFacts()
+			for i := range facts.Sentinels {
+				facts.Sentinels[i].Epoch = 4
+			}
+			facts.Sentinels[1].Master = host("redis-3")
+			c.change(&facts)
+			require.Equal(t, c.stuck, redis.StuckSentinel(3, facts))
+		})
+	}
+}

@@ -22,12 +22,16 @@ const (
 	pollInterval   = 100 * time.Millisecond
 )
 
-// Failover promotes a replica and returns when it is the master, usually after a second. If the old master answers,
-// nothing that it acknowledged is lost: it accepts no writes until the replicas have caught up and one is promoted.
-func (p *Prober) Failover(ctx context.Context, c Config) error {
+// Failover replaces the named master by a replica, and returns when most Sentinels know that, usually after two
+// seconds. If the old master answers, nothing that it acknowledged is lost: it accepts no writes until the replicas
+// have caught up and one is promoted. Failover does nothing if the master is replaced already, or is being replaced.
+func (p *Prober) Failover(ctx context.Context, c Config, master string) error {
 	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
 	defer cancel()
 	facts := p.Probe(ctx, c)
+	if facts.replaced(master) {
+		return nil
+	}
 	announced, _ := announcedMaster(facts)
 	ordinal := facts.ordinalOfMaster(memberOf(announced))
 	if ordinal == 0 {
@@ -44,30 +48,36 @@ func (p *Prober) Failover(ctx context.Context, c Config) error {
 			return list
 		},
 	}
-	err := handOver(ctx, handover)
+	successor, err := handOver(ctx, handover)
 	if resumed := p.server(c, ordinal).Do(context.WithoutCancel(ctx), "client", "unpause").Err(); err == nil {
 		err = resumed
 	}
 	if err != nil {
 		return fmt.Errorf("hand over from %s: %w", memberOf(announced), err)
 	}
+	handover.AwaitSentinels(ctx, successor, int(c.Sentinels))
 	return nil
 }
 
-func handOver(ctx context.Context, handover *replication.Handover) error {
+// replaced reports whether the Sentinels announce another master than the named one, or are about to.
+func (f Facts) replaced(master string) bool {
+	announced, _ := announcedMaster(f)
+	return f.FailingOver() || announced != "" && memberOf(announced) != master
+}
+
+func handOver(ctx context.Context, handover *replication.Handover) (successor string, err error) {
 	replicated, err := handover.Pause(ctx)
 	if err != nil {
-		return fmt.Errorf("pause writes: %w", err)
+		return "", fmt.Errorf("pause writes: %w", err)
 	}
 	if !replicated {
-		return errors.New("no replica is connected")
+		return "", errors.New("no replica is connected")
 	}
 	late := handover.AwaitCatchUp(ctx)
 	if ctx.Err() != nil {
-		return late
+		return "", late
 	}
-	_, err = handover.Promote(ctx)
-	return err
+	return handover.Promote(ctx)
 }
 
 // sender adapts a client of go-redis.

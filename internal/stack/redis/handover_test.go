@@ -38,6 +38,15 @@ func TestCaughtUp(t *testing.T) {
 	}
 }
 
+// The operator decides on a handover by its last probe, which can be older than its last handover.
+func TestReplaced(t *testing.T) {
+	facts := healthyFacts()
+	require.False(t, redis.Replaced(facts, "redis-1"))
+	require.True(t, redis.Replaced(facts, "redis-2"), "another one is the master now")
+	facts.Sentinels[0].Flags = "master,failover_in_progress"
+	require.True(t, redis.Replaced(facts, "redis-1"), "a failover has begun")
+}
+
 func TestFailover_FailsWithoutASentinel(t *testing.T) {
 	closed, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -46,7 +55,7 @@ func TestFailover_FailsWithoutASentinel(t *testing.T) {
 	prober.Address = func(string, string, int32, int) string { return closed.Addr().String() }
 	config := redis.Config{Namespace: "paws", Replicas: 1, Sentinels: 2, Timeout: 300 * time.Millisecond}
 	defer prober.Forget(config)
-	require.ErrorContains(t, prober.Failover(context.Background(), config), "make sentinel-2 failover")
+	require.ErrorContains(t, prober.Failover(context.Background(), config, "redis-1"), "make sentinel-2 failover")
 }
 
 // With a small pool, go-redis would stop connecting for a second after as many failed dials as the pool has

@@ -192,8 +192,7 @@ func RoleLabels(facts Facts, announced string) map[string]string {
 			labels[s.Name] = naming.RoleReplica
 		}
 	}
-	if !slices.Contains(masters, announced) ||
-		len(masters) > 1 && slices.ContainsFunc(facts.Sentinels, SentinelFacts.failingOver) {
+	if !slices.Contains(masters, announced) || len(masters) > 1 && facts.FailingOver() {
 		return labels
 	}
 	for _, name := range masters {

@@ -200,6 +200,28 @@ func State(file string) (master, state string) {
 	return master, state
 }
 
+// Epoch returns the version of the configuration in a Sentinel's state.
+func Epoch(state string) int64 {
+	var epoch int64
+	for line := range strings.Lines(state) {
+		if words := strings.Fields(line); len(words) > 3 && words[1] == "config-epoch" {
+			epoch, _ = strconv.ParseInt(words[3], 10, 64)
+		}
+	}
+	return epoch
+}
+
+// WithoutReplicas returns a Sentinel's state for another master, which will name its replicas.
+func WithoutReplicas(state string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(state) {
+		if !strings.HasPrefix(line, "sentinel known-replica ") {
+			kept.WriteString(line)
+		}
+	}
+	return kept.String()
+}
+
 // Master returns the master in the text of an earlier redis.conf, or "" if the server was a master. Sentinel rewrites
 // the file at every failover.
 func Master(file string) string {

@@ -124,3 +124,20 @@ func TestFollowed(t *testing.T) {
 		require.Equal(t, c.master, Followed(c.servers), name)
 	}
 }
+
+func TestOverrule(t *testing.T) {
+	other := view(two, 4, "master")
+	for name, c := range map[string]struct {
+		answers []View
+		master  string
+	}{
+		"both others know another master": {[]View{other, other}, two},
+		"they agree with it":              {[]View{view(one, 4, "master"), view(one, 4, "master")}, ""},
+		"only one answers":                {[]View{other}, ""},
+		"they differ":                     {[]View{other, view(three, 4, "master")}, ""},
+		"its own state is newer":          {[]View{view(two, 3, "master"), view(two, 3, "master")}, ""},
+		"one ends a failover":             {[]View{other, view(two, 4, "master,failover_in_progress")}, ""},
+	} {
+		require.Equal(t, c.master, Views{Answers: c.answers}.Overrule(View{Master: one, Epoch: 4}, 3), name)
+	}
+}

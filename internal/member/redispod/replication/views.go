@@ -89,6 +89,21 @@ func (v Views) Master() string {
 	return found
 }
 
+// Overrule returns the master that a majority of all Sentinels announces in the epoch of a starting one, if that knows
+// another. Otherwise it returns "". The starting Sentinel would never learn it: it accepts only higher epochs.
+func (v Views) Overrule(own View, sentinels int) string {
+	votes := map[string]int{}
+	for _, view := range v.Answers {
+		// The leader of a failover reports the old master with the new epoch.
+		if view.Master != own.Master && view.Epoch == own.Epoch && !strings.Contains(view.Flags, "failover") {
+			if votes[view.Master]++; votes[view.Master]*2 > sentinels {
+				return view.Master
+			}
+		}
+	}
+	return ""
+}
+
 // replicas returns the highest number of replicas that a Sentinel knows.
 func (v Views) replicas() int {
 	most := 0
