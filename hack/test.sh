@@ -7,17 +7,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 step() { printf '\n== %s (%ds)\n' "$1" "$SECONDS"; }
 
-# One test loads network policies into the kernel. It needs nft and root, and is skipped otherwise.
-ensure_nft() {
-  if [ "$(id -u)" = 0 ] && ! command -v nft >/dev/null && command -v apt-get >/dev/null; then
-    apt-get install -y -qq --no-install-recommends nftables >/dev/null 2>&1 ||
-      { apt-get update -qq && apt-get install -y -qq --no-install-recommends nftables; } >/dev/null
-  fi
-}
-
 step "tools"
 hack/host/tools.sh
-ensure_nft
 
 # Installing packages leaves a core to the compiler of the node's programs.
 step "images"

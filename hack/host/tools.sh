@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Ensures that this machine has the tools for the tests and the project's pipeline: a JDK with
-# Maven, Node.js with npm, shellcheck, Ruby and a browser. On Debian and Ubuntu, as root, the script
-# installs the missing ones. On other systems it prints what to install.
+# Maven, Node.js with npm, shellcheck, Ruby, a browser and, for root on Linux, nft. On Debian and Ubuntu,
+# as root, the script installs the missing ones. On other systems it prints what to install.
 # Usage: tools.sh [qemu]
 set -euo pipefail
 
@@ -12,6 +12,8 @@ readonly oldest_java=21
 
 has() { command -v "$1" >/dev/null; }
 has_browser() { has chromium || has chromium-browser || has google-chrome; }
+# The tests that load network policies into the kernel run only as root.
+needs_nft() { [ "$(uname -s)" = Linux ] && [ "$(id -u)" = 0 ]; }
 has_node() {
   has node && has npm &&
     [ "$(printf '%s\n' "$oldest_node" "$(node --version | tr -d v)" | sort -V | head -n 1)" = "$oldest_node" ]
@@ -36,6 +38,7 @@ missing() {
   has shellcheck || echo shellcheck
   has jq || echo jq
   has ruby || echo ruby
+  ! needs_nft || has nft || echo nftables
   [ "$extra" != qemu ] || has qemu-system-x86_64 || echo qemu-system-x86
   has_browser || echo chromium
 }
