@@ -22,9 +22,9 @@ const (
 	pollInterval   = 100 * time.Millisecond
 )
 
-// Failover replaces the named master by a replica, and returns when most Sentinels know that, usually after two
-// seconds. If the old master answers, nothing that it acknowledged is lost: it accepts no writes until the replicas
-// have caught up and one is promoted. Failover does nothing if the master is replaced already, or is being replaced.
+// Failover replaces the named master by a replica, and returns when most Sentinels know that. If the old master
+// answers, nothing that it acknowledged is lost: it accepts no writes until the replicas have caught up and one is
+// promoted. Failover does nothing if the master is replaced already, or is being replaced.
 func (p *Prober) Failover(ctx context.Context, c Config, master string) error {
 	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
 	defer cancel()
