@@ -15,22 +15,29 @@ import (
 	"github.com/paws360/pawskind/test/slice"
 )
 
-// Each app rebuilds a public bug report with the version of its library.
-func TestDrillApp_FindsReportedDefects(t *testing.T) {
-	series := slice.Series(t, "reports")
+// inGroups starts the apps below a folder in groups of a size, and spreads those over a series of slices.
+func inGroups(t *testing.T, prefix, folder string, size int, test func(*testing.T, *project, []rig.App)) {
+	series := slice.Series(t, prefix)
 	slice.Of(t, series...)
-	groups := slices.Collect(slices.Chunk(readApps(t, "testdata/reports"), 8))
+	groups := slices.Collect(slices.Chunk(readApps(t, folder), size))
 	for i, apps := range groups {
 		t.Run(apps[0].Name+" and others", func(t *testing.T) {
 			slice.Spread(t, series, i, len(groups))
 			p := newProject(t, "")
 			p.startAll(t, apps)
-			found := p.drill(t, "--requests", "orders.http", "--keep-data")
-			for _, app := range apps {
-				assert.Regexp(t, app.Finds, strings.Join(findingsOf(servicesOf(found, app)...), "; "), app.Name)
-			}
+			test(t, p, apps)
 		})
 	}
+}
+
+// Each app rebuilds a public bug report with the version of its library.
+func TestDrillApp_FindsReportedDefects(t *testing.T) {
+	inGroups(t, "reports", "testdata/reports", 5, func(t *testing.T, p *project, apps []rig.App) {
+		found := p.drill(t, "--requests", "orders.http", "--keep-data")
+		for _, app := range apps {
+			assert.Regexp(t, app.Finds, strings.Join(findingsOf(servicesOf(found, app)...), "; "), app.Name)
+		}
+	})
 }
 
 // No fault that meets one request at a time shows this defect. Slow logins, as on a busy machine, let the requests of
@@ -64,29 +71,34 @@ func TestDrill_PutsNoLossDownToASlowTransaction(t *testing.T) {
 
 // The apps without finds in their case.yaml are correct. They run beside the others.
 func TestDrillApp_BlamesNoCorrectApp(t *testing.T) {
-	slice.Of(t, "correct-apps")
-	p, apps := newProject(t, ""), readApps(t, "testdata/neighbours")
-	p.startAll(t, apps)
-	for range runs(t) {
-		found := p.drill(t, "--requests", "orders.http")
-		for _, app := range apps {
-			if app.Note != "" {
-				isNote := func(f result.Finding) bool { return string(f.Cause) == app.Note }
-				assert.True(t, slices.ContainsFunc(found.App(app.Name).Notes, isNote), "%s: %s", app.Name, app.Note)
-			}
-			if app.Finds != "" {
-				assert.Regexp(t, app.Finds, strings.Join(findingsOf(servicesOf(found, app)...), "; "), app.Name)
-				continue
-			}
-			for _, service := range servicesOf(found, app) {
-				assert.Equal(t, result.Passed, service.Verdict, "%s: %s %s", service.Name, service.Reason, findingsOf(service))
+	inGroups(t, "correct-apps", "testdata/neighbours", 7, func(t *testing.T, p *project, apps []rig.App) {
+		for range runs(t) {
+			found := p.drill(t, "--requests", "orders.http")
+			for _, app := range apps {
+				assertOutcome(t, found, app)
 			}
 		}
+	})
+}
+
+// assertOutcome compares what a drill says about an app with its case.yaml.
+func assertOutcome(t *testing.T, found *result.Result, app rig.App) {
+	t.Helper()
+	if app.Note != "" {
+		isNote := func(f result.Finding) bool { return string(f.Cause) == app.Note }
+		assert.True(t, slices.ContainsFunc(found.App(app.Name).Notes, isNote), "%s: %s", app.Name, app.Note)
+	}
+	if app.Finds != "" {
+		assert.Regexp(t, app.Finds, strings.Join(findingsOf(servicesOf(found, app)...), "; "), app.Name)
+		return
+	}
+	for _, service := range servicesOf(found, app) {
+		assert.Equal(t, result.Passed, service.Verdict, "%s: %s %s", service.Name, service.Reason, findingsOf(service))
 	}
 }
 
 func TestDrillApp_JudgesNoAppAfterAFailoverThatItDidNotAskFor(t *testing.T) {
-	slice.Of(t, "seeded")
+	slice.Of(t, "no-findings")
 	app, err := rig.ReadApp("outbox", "testdata/neighbours/outbox")
 	require.NoError(t, err)
 	p := newProject(t, "")
@@ -103,30 +115,51 @@ func TestDrillApp_JudgesNoAppAfterAFailoverThatItDidNotAskFor(t *testing.T) {
 	require.Contains(t, found.App(app.Name).Trials[0].Reason, "Redis changed its leader unasked")
 }
 
-// These are the entries of advice whose cause only a cluster shows. The others are in TestAdvice_CuresAndDoesNoHarm.
+// clusterCures returns the chosen entries of advice whose cause only a cluster shows. The others are in
+// TestAdvice_CuresAndDoesNoHarm.
+func clusterCures() []cure {
+	return slices.DeleteFunc(cures(), func(c cure) bool { return !c.needsCluster() || !chosen(c.name()) })
+}
+
+// fixedApp returns the app of the entry with its code applied.
+func (c cure) fixedApp(t *testing.T) rig.App {
+	require.Empty(t, c.Parameters)
+	fixed, err := c.app(t).Patched(c.Code)
+	require.NoError(t, err)
+	fixed.Name += "-fixed"
+	return fixed
+}
+
+func TestDrillApp_AdviceForARealFailoverDoesNoHarm(t *testing.T) {
+	slice.Of(t, "no-findings")
+	var apps []rig.App
+	for _, c := range clusterCures() {
+		require.LessOrEqual(t, c.Timeout.Seconds(), 10.0, "%s: the stall has to be twice as long", c.name())
+		apps = append(apps, c.fixedApp(t))
+	}
+	p := newProject(t, "")
+	p.startAll(t, apps)
+	calm := p.drill(t, "--requests", "orders.http", "--keep-data", "--kind", "stall", "--kind", "idle", "--stall", "22s")
+	for _, app := range apps {
+		assert.Equal(t, result.Passed, calm.App(app.Name).Verdict, app.Name)
+	}
+}
+
 func TestDrillApp_AdviceCuresWhatARealFailoverShows(t *testing.T) {
 	slice.Of(t, "cluster-advice")
-	list := slices.DeleteFunc(cures(), func(c cure) bool { return !c.needsCluster() || !chosen(c.name()) })
+	list := clusterCures()
 	var apps []rig.App
 	for _, c := range list {
-		app := c.app(t)
-		require.Empty(t, c.Parameters)
-		fixed, err := app.Patched(c.Code)
-		require.NoError(t, err)
-		fixed.Name += "-fixed"
-		apps = append(apps, app, fixed)
+		apps = append(apps, c.app(t), c.fixedApp(t))
 	}
 	p := newProject(t, "")
 	p.startAll(t, apps)
 	found := p.drill(t, "--requests", "orders.http", "--keep-data")
-	calm := p.drill(t, "--requests", "orders.http", "--keep-data", "--kind", "stall", "--kind", "idle", "--stall", "22s")
 	for i, c := range list {
 		t.Run(c.name(), func(t *testing.T) {
-			require.LessOrEqual(t, c.Timeout.Seconds(), 10.0, "the stall has to be twice as long")
 			before, after := found.App(apps[2*i].Name), found.App(apps[2*i+1].Name)
 			f := c.findings(t, before)[0]
 			require.NotEmpty(t, f.Fix)
-			require.Equal(t, result.Passed, calm.App(after.Name).Verdict)
 			for _, other := range slices.Concat(after.Findings, after.Notes) {
 				require.NotEqual(t, c.Cause, other.Cause)
 			}

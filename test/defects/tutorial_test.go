@@ -23,7 +23,7 @@ var (
 
 // The test changes the app by the code that the drill has printed, as the tutorial tells its reader to.
 func TestTutorial_DoesWhatItShows(t *testing.T) {
-	slice.Of(t, "seeded")
+	slice.Of(t, "tutorial")
 	page, err := os.ReadFile("../../docs/tutorial.md")
 	require.NoError(t, err)
 	readme, err := os.ReadFile("../../README.md")

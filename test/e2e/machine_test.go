@@ -13,7 +13,7 @@ const smallEngine = `if [ "$1" = run ]; then shift; set -- run --cpus=1 --memory
 
 // SC-010: the whole stack starts on a node with 16 GB of memory and one core, and it survives a failover there.
 func TestMinimumMachine_RunsTheWholeStack(t *testing.T) {
-	in(t, apart, "projects")
+	in(t, apart, "machine")
 	const cluster = clusterName + "-small"
 	env := []string{pathWithEngine(t, smallEngine)}
 	run := func(args ...string) string {

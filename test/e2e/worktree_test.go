@@ -102,7 +102,7 @@ func shopWorktrees(t *testing.T) (first, cart, search worktree) {
 }
 
 func TestWorktrees_RunSideBySide(t *testing.T) {
-	in(t, apart, "projects")
+	in(t, apart, "machine")
 	first, cart, search := shopWorktrees(t)
 	for _, w := range []worktree{first, cart, search} {
 		defer func() {
