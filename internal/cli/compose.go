@@ -157,7 +157,7 @@ func (p Provider) Down(ctx context.Context, a *App) error {
 	if other, err := p.other(ctx, a); err != nil || other != "" {
 		return err
 	}
-	return a.Down(ctx, false, "")
+	return a.Down(ctx, false)
 }
 
 // Metadata prints the options of a provider service, as Docker Compose expects them.

@@ -17,10 +17,10 @@ func (r *root) down() *cobra.Command {
 		Short:   "Delete the cluster; data is kept",
 		Example: "  pawskind down",
 		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
-			if clean && !volumes {
-				return app.DownClean(c.Context())
+			if volumes {
+				return app.Reset(c.Context(), confirm)
 			}
-			return app.Down(c.Context(), volumes, confirm)
+			return app.Down(c.Context(), clean)
 		}),
 	}
 	c.Flags().BoolVar(&clean, "clean", false, "delete also the network, and the volumes with the images of the nodes")
@@ -29,12 +29,9 @@ func (r *root) down() *cobra.Command {
 	return c
 }
 
-// Down deletes the cluster. It keeps the data unless volumes is set.
-func (a *App) Down(ctx context.Context, volumes bool, confirmation string) error {
-	if volumes {
-		return a.Reset(ctx, confirmation)
-	}
-	existed, seconds, err := remove.Down(ctx, a.Workspace, a.UI)
+// Down deletes the cluster, complete or not, and keeps the data. With clean, it also deletes its network and volumes.
+func (a *App) Down(ctx context.Context, clean bool) error {
+	existed, seconds, err := remove.Down(ctx, a.Workspace, a.UI, clean)
 	switch {
 	case err != nil:
 		return err
@@ -44,18 +41,5 @@ func (a *App) Down(ctx context.Context, volumes bool, confirmation string) error
 		a.Done("Deleted in %.1f s. All data is kept in %s, and the images of apps in the container engine.",
 			seconds, datadir.Describe(a.Config.ClusterData()))
 	}
-	return nil
-}
-
-// DownClean deletes the cluster, complete or not, with its network and volumes. It keeps the data.
-func (a *App) DownClean(ctx context.Context) error {
-	if err := a.Down(ctx, false, ""); err != nil {
-		return err
-	}
-	e, err := a.Engine(ctx)
-	if err != nil {
-		return err
-	}
-	remove.Leftovers(ctx, e, a.Config.Name)
 	return nil
 }

@@ -71,7 +71,7 @@ func ImageNames() []string {
 // withImages shows the progress of a function that works with the project's images.
 func withImages[T any](a *App, do func(appimages.All) (T, error)) (T, error) {
 	result, _, err := progress.During(a, func(p *progress.Progress) (T, error) {
-		return do(appimages.All{Workspace: a.Workspace, Progress: p})
+		return do(appimages.All{Workspace: a.Workspace, Progress: p, Confirm: a.ConfirmLoss})
 	})
 	return result, err
 }

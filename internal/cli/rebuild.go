@@ -31,11 +31,9 @@ func (a *App) Rebuild(ctx context.Context, name string) error {
 	if err := a.CheckDiskSpace(ctx); err != nil {
 		return err
 	}
-	if err := a.AskConsent(ctx, a.ConfirmLoss, a.Existing(ctx, client)); err != nil {
-		return err
-	}
 	_, seconds, err := progress.During(a, func(p *progress.Progress) (any, error) {
-		return nil, appimages.All{Workspace: a.Workspace, Progress: p}.Rebuild(ctx, client, env, name)
+		all := appimages.All{Workspace: a.Workspace, Progress: p, Confirm: a.ConfirmLoss}
+		return nil, all.Rebuild(ctx, client, env, name)
 	})
 	if err != nil {
 		return err

@@ -7,7 +7,6 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/lifecycle/remove"
 	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/render"
 )
 
 func (r *root) reset() *cobra.Command {
@@ -26,15 +25,9 @@ func (r *root) reset() *cobra.Command {
 
 // Reset deletes the cluster, all its data and the generated secrets.
 func (a *App) Reset(ctx context.Context, confirmation string) error {
-	if err := render.CheckData(a.Config.ClusterData()); err != nil {
-		return err
-	}
-	if err := a.confirmReset(confirmation, datadir.Describe(a.Config.ClusterData())); err != nil {
-		return err
-	}
-	p := a.Progress()
-	err := remove.Reset(ctx, a.Workspace, p)
-	_, seconds := p.Finish()
+	seconds, err := remove.Reset(ctx, a.Workspace, a.UI, func() error {
+		return a.confirmReset(confirmation, datadir.Describe(a.Config.ClusterData()))
+	})
 	if err != nil {
 		return err
 	}

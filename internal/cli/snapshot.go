@@ -63,7 +63,8 @@ If the snapshot has other secrets or other members than the running cluster, a n
 			}),
 		},
 		&cobra.Command{
-			Use: "undo", Args: arguments(cobra.NoArgs), Short: "Put back the data that the last restore has replaced",
+			Use: "undo", Args: arguments(cobra.NoArgs),
+			Short:   "Put back the data that the last restore or drill app has replaced",
 			Example: "  pawskind snapshot undo",
 			RunE:    r.call((*App).SnapshotUndo),
 		},
@@ -111,7 +112,7 @@ func (a *App) SnapshotRestore(ctx context.Context, name string) error {
 	return snapshot.Restore(ctx, a.Workspace, a.UI, name)
 }
 
-// SnapshotUndo puts back the data that the last restore has replaced.
+// SnapshotUndo puts back the data that the last restore or drill has replaced.
 func (a *App) SnapshotUndo(ctx context.Context) error { return snapshot.Undo(ctx, a.Workspace, a.UI) }
 
 // SnapshotList lists the snapshots.
@@ -155,7 +156,7 @@ func (a *App) SnapshotDelete(ctx context.Context, names []string) error {
 // SnapshotInstallHook installs or removes the hook that gives each git branch its own data.
 func (a *App) SnapshotInstallHook(ctx context.Context, remove bool) error {
 	if !remove {
-		if err := snapshot.OwnBranch(ctx, a.Workspace); err != nil {
+		if err := snapshot.OwnBranch(ctx, a.Workspace, a.UI); err != nil {
 			return err
 		}
 	}

@@ -31,7 +31,7 @@ func (a *App) Uninstall(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	found, err := remove.Find(ctx, e)
+	found, err := remove.Find(ctx, e, a.KindLogger(nil))
 	if err != nil {
 		return err
 	}
@@ -40,7 +40,7 @@ func (a *App) Uninstall(ctx context.Context) error {
 		return problem.New(problem.NotConfirmed, "nothing was deleted").Do("Run pawskind uninstall --yes")
 	}
 	p := a.Progress()
-	err = found.Remove(ctx, e, p, a.KindLogger(nil))
+	err = found.Remove(ctx, e, p)
 	p.Finish()
 	if err != nil {
 		return errors.Join(a.Show(found, func(io.Writer) {}), err)

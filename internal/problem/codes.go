@@ -20,8 +20,10 @@ const (
 	ConfigForeign      Code = "ERR_CONFIG_006"
 	DataForeign        Code = "ERR_CONFIG_007"
 	DataVolumeUnusable Code = "ERR_CONFIG_008"
+	DataUnmounted      Code = "ERR_CONFIG_009"
 	ComposeInvalid     Code = "ERR_CONFIG_010"
 	NoApplication      Code = "ERR_CONFIG_011"
+	NotGiven           Code = "ERR_CONFIG_013"
 
 	RelayFailed Code = "ERR_DEV_001"
 	DevFailed   Code = "ERR_DEV_002"
@@ -42,6 +44,7 @@ const (
 	BackupDiffers     Code = "ERR_BACKUP_003"
 	RestoreFailed     Code = "ERR_BACKUP_004"
 	RestoreIncomplete Code = "ERR_BACKUP_005"
+	DataUnfinished    Code = "ERR_BACKUP_006"
 
 	NoTarget      Code = "ERR_PARITY_001"
 	TargetInvalid Code = "ERR_PARITY_002"

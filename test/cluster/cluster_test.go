@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/project"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
@@ -92,11 +94,15 @@ func create(t *testing.T) other {
 	node, err = nodeimage.WithImages(t.Context(), options, node, all)
 	require.NoError(t, err)
 
-	c := cluster.New(e, name, cluster.Logger{Step: func(string) {}, Detail: func(string) {}})
 	leftover.Claim(e.Kind, name)
+	owner, err := project.Load(t.TempDir(), nil, map[string]string{"name": name})
+	require.NoError(t, err)
+	require.NoError(t, owner.Prepare())
+	c, err := cluster.New(e, name, cluster.Logger{Step: func(string) {}, Detail: func(string) {}}).Own(t.Context(), owner)
+	require.NoError(t, err)
 	t.Cleanup(func() {
 		_ = c.Delete(context.Background())
-		cluster.DeleteStores(context.Background(), e, name)
+		c.DeleteStores(context.Background())
 	})
 	kubeadm, containerd := nodeimage.KindPatches(e)
 	require.NoError(t, c.Create(t.Context(), cluster.Config{

@@ -9,12 +9,13 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/datadir"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
@@ -68,9 +69,12 @@ func TestOwn_LeavesTheBackupsOfOtherClusters(t *testing.T) {
 	config := &project.Config{Name: "a", DataDir: t.TempDir()}
 	k := Keeper{Workspace: &workspace.Workspace{Config: config}}
 	list := []backupformat.Manifest{{Name: "of-a", Cluster: "a"}, {Name: "of-b", Cluster: "b"}, {Name: "format-1"}}
-	require.NoError(t, render.Folders(config.ClusterData(), nil))
+	create := func(name string) {
+		require.NoError(t, os.CopyFS(config.DataDir, fstest.MapFS{name + "/" + datadir.Mark: {}}))
+	}
+	create("a")
 	require.Equal(t, []string{"of-a", "format-1"}, backupformat.Names(k.own(list)))
-	require.NoError(t, render.Folders(filepath.Join(config.DataDir, "b"), nil))
+	create("b")
 	require.Equal(t, []string{"of-a"}, backupformat.Names(k.own(list)))
 }
 

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/paws360/pawskind/internal/host/datadir"
+
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/scratch"
 	"github.com/paws360/pawskind/internal/host/images"
@@ -46,7 +48,7 @@ func (k Keeper) list() ([]backupformat.Manifest, error) {
 func (k Keeper) own(list []backupformat.Manifest) []backupformat.Manifest {
 	entries, _ := os.ReadDir(k.Config.DataDir)
 	alone := !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
-		_, unmarked := os.Stat(filepath.Join(k.Config.DataDir, e.Name(), render.DataMark))
+		_, unmarked := os.Stat(filepath.Join(k.Config.DataDir, e.Name(), datadir.Mark))
 		return e.Name() != k.Config.Name && unmarked == nil
 	})
 	return slices.DeleteFunc(slices.Clone(list), func(m backupformat.Manifest) bool {

@@ -16,9 +16,6 @@ import (
 	"github.com/paws360/pawskind/internal/command/backup/pgtools"
 )
 
-// restorer is a role that owns everything while a dump of another environment is read.
-const restorer = "pawskind_restore"
-
 // postgres restores a backup into a server: the running leader, or a new server for a comparison.
 type postgres struct {
 	pgtools.Server
@@ -185,7 +182,7 @@ func (p *postgres) fill(ctx context.Context, b backupformat.Draft, d backupforma
 	create, properties := saved.Creation(fresh)
 	if b.Format == 1 { // it lacks the roles that only the database itself names, and has times in that one's zone
 		for i := range properties {
-			properties[i] = ifRolesExist(properties[i])
+			properties[i] = pgtools.IfRolesExist(properties[i])
 		}
 		saved = saved.Loose()
 	}
@@ -245,21 +242,17 @@ func (p *postgres) inherit(ctx context.Context, d backupformat.Database, fresh s
 
 // loadFor reads a dump, and gives all its objects to one role.
 func (p *postgres) loadFor(ctx context.Context, owner, database string, dump io.Reader) error {
-	const create = "DO $$BEGIN CREATE ROLE " + restorer + " SUPERUSER; EXCEPTION WHEN duplicate_object THEN END$$"
+	const create = "DO $$BEGIN CREATE ROLE " + pgtools.Restorer +
+		" SUPERUSER; EXCEPTION WHEN duplicate_object THEN END$$"
 	if _, err := p.SQL(ctx, database, create); err != nil {
 		return err
 	}
-	if err := p.Load(ctx, database, dump, "--no-owner", "--role="+restorer); err != nil {
+	if err := p.Load(ctx, database, dump, "--no-owner", "--role="+pgtools.Restorer); err != nil {
 		return err
 	}
-	_, err := p.SQL(ctx, database, superuserStatement, "REASSIGN OWNED BY "+restorer+" TO "+quote(owner),
-		"DROP OWNED BY "+restorer)
+	_, err := p.SQL(ctx, database, superuserStatement, "REASSIGN OWNED BY "+pgtools.Restorer+" TO "+quote(owner),
+		"DROP OWNED BY "+pgtools.Restorer)
 	return err
-}
-
-// ifRolesExist returns a statement that does nothing if it names an unknown role.
-func ifRolesExist(statement string) string {
-	return "DO $pawskind$BEGIN " + statement + "; EXCEPTION WHEN undefined_object THEN END$pawskind$"
 }
 
 func quote(name string) string { return pgx.Identifier{name}.Sanitize() }

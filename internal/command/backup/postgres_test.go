@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/paws360/pawskind/internal/command/backup/pgtools"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
@@ -33,11 +35,11 @@ func TestPostgres_ReplacesDatabasesOrLeavesThem(t *testing.T) {
 	s.user, s.database = "app", long
 	s.sql("postgres", "CREATE ROLE app LOGIN", "CREATE DATABASE "+long+" OWNER app",
 		"ALTER ROLE app IN DATABASE "+long+" SET search_path = here", "CREATE TABLE version AS SELECT 'old' AS name",
-		"CREATE ROLE "+restorer+" SUPERUSER", `CREATE DATABASE "pawskind~new~1" IS_TEMPLATE true`) // of a killed restore
-	s.sql("pawskind~new~1", "SET ROLE "+restorer, "CREATE TABLE t (n int)")
+		"CREATE ROLE "+pgtools.Restorer+" SUPERUSER", `CREATE DATABASE "pawskind~new~1" IS_TEMPLATE true`) // of a killed restore
+	s.sql("pawskind~new~1", "SET ROLE "+pgtools.Restorer, "CREATE TABLE t (n int)")
 	s.sql(long, "CREATE TABLE version AS SELECT 'old' AS name",
 		"CREATE SUBSCRIPTION s CONNECTION 'dbname=x' PUBLICATION p WITH (connect = false)")
-	require.NoError(t, s.clean(t.Context()))
+	require.NoError(t, s.DropWorking(t.Context(), nil))
 
 	changes, err := s.changes(t.Context(), b)
 	require.NoError(t, err)
@@ -48,7 +50,7 @@ func TestPostgres_ReplacesDatabasesOrLeavesThem(t *testing.T) {
 	require.True(t, intact)
 	interrupted, interrupt := context.WithCancel(t.Context())
 	interrupt()
-	require.NoError(t, s.discard(interrupted))
+	require.NoError(t, s.DropWorking(interrupted, s.created))
 	require.Equal(t, "old\n", s.sql(long, "TABLE version"))
 	require.Equal(t, "old\n0\n", s.sql("postgres", "TABLE version",
 		"SELECT count(*) FROM pg_roles WHERE rolname = 'readers'"))

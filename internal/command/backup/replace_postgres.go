@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 
 	"github.com/jackc/pgx/v5"
 
@@ -14,9 +13,8 @@ import (
 
 // Prefixes of databases while a backup is restored: of the new data before it is in use, and of the replaced data.
 const (
-	working   = "pawskind~"
-	prefixNew = working + "new~"
-	prefixOld = working + "old~"
+	prefixNew = pgtools.Working + "new~"
+	prefixOld = pgtools.Working + "old~"
 )
 
 // workingName returns the name that a database has meanwhile. PostgreSQL would cut a long one.
@@ -64,45 +62,4 @@ func (p *postgres) outside(name string, do func(context.Context, *pgx.Conn) erro
 		defer func() { _ = admin.Close(ctx) }()
 		return do(ctx, admin)
 	}
-}
-
-// dropSubscriptions lets PostgreSQL drop a database. It asks no publisher, whose slots a restored subscription uses.
-const dropSubscriptions = `SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname),
-  format('ALTER SUBSCRIPTION %I SET (slot_name = NONE)', subname), format('DROP SUBSCRIPTION %I', subname)
-FROM pg_subscription s JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database() \gexec`
-
-// clean deletes what only a restore needs, also after a killed command.
-func (p *postgres) clean(ctx context.Context) error {
-	ctx = context.WithoutCancel(ctx)
-	type database struct {
-		Name       string
-		Subscribes bool
-	}
-	list, err := pgtools.Query[database](ctx, p.Server, "postgres", `SELECT json_build_object('name', datname,
-		'subscribes', oid IN (SELECT subdbid FROM pg_subscription))
-		FROM pg_database WHERE starts_with(datname, '`+working+`')`)
-	var drops []string
-	for _, d := range list {
-		if d.Subscribes {
-			_, failed := p.SQL(ctx, d.Name, dropSubscriptions)
-			err = errors.Join(err, failed)
-		}
-		drops = append(drops, "ALTER DATABASE "+quote(d.Name)+" IS_TEMPLATE false",
-			"DROP DATABASE "+quote(d.Name)+" WITH (FORCE)")
-	}
-	if err == nil {
-		_, err = p.SQL(ctx, "postgres", append(drops, "DROP ROLE IF EXISTS "+restorer)...) // it owned objects in them
-	}
-	return err
-}
-
-// discard deletes everything that a failed restore has created.
-func (p *postgres) discard(ctx context.Context) error {
-	var drops []string
-	for _, role := range p.created {
-		drops = append(drops, ifRolesExist("DROP OWNED BY "+role+"; DROP ROLE "+role))
-	}
-	err := p.clean(ctx)
-	_, dropping := p.SQL(context.WithoutCancel(ctx), "postgres", drops...)
-	return errors.Join(err, dropping)
 }

@@ -1,11 +1,14 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/host/project"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/pgtools"
@@ -27,46 +30,74 @@ func (k Keeper) Restore(ctx context.Context, b backupformat.Draft) (kept string,
 		return "", failed(err)
 	}
 	defer func() { _ = t.redis.Close() }()
-	k.Progress.Show(20, "Saving the present data")
 	store := snapshot.Keeper{Workspace: k.Workspace}
 	defer store.Store().RemoveEmpty()
-	present, err := k.savePresent(ctx, store)
-	if err != nil {
-		return "", failed(err)
-	}
 	changes, err := k.prepare(ctx, t, b)
-	if err == nil {
-		err = ctx.Err()
-	}
-	if err == nil { // a killed command must not leave it as a temporary one
-		present.Bytes = 0 // so that it is not the one to restore if the user names none
-		present, err = store.Rename(ctx, present, snapshotstore.BeforeRestore(time.Now()))
+	if err == nil { // only now, so that it has what the apps have written while the backup was read
+		k.Progress.Show(78, "Saving the present data")
+		kept, err = k.savePresent(ctx, store, t.postgres.created)
 	}
 	intact := true
 	if err == nil {
-		k.Progress.Show(85, "Replacing the data")
-		intact, err = applyAll(ctx, changes)
+		intact, err = k.replace(ctx, changes, b.Name, kept)
 	}
 	if !intact { // the databases can have the last copy of some data
 		return "", problem.New(problem.RestoreIncomplete, "%s was restored in part", b.Name).Because(err).
-			Do("Go back to the data from before: pawskind restore %s", present.Name)
+			Do("Go back to the data from before: pawskind restore %s", kept)
 	}
 	if err != nil {
-		return "", failed(errors.Join(err, t.postgres.discard(ctx), store.Remove(ctx, present.Name),
-			store.Remove(ctx, snapshotstore.Temporary)))
+		return "", failed(errors.Join(err, t.postgres.DropWorking(ctx, t.postgres.created),
+			store.Remove(ctx, cmp.Or(kept, snapshotstore.Temporary))))
 	}
-	if err := t.postgres.clean(ctx); err != nil {
+	if b.Postgres != nil {
+		k.Config.End(project.Upgrade)
+	}
+	if err := t.postgres.DropWorking(ctx, nil); err != nil {
 		k.Progress.Note("WARNING: the replaced data still takes disk space in PostgreSQL, until the next restore: %s", err)
+	}
+	return kept, nil
+}
+
+// savePresent saves the data that a restore replaces, and returns the name of the snapshot. That has the working
+// databases and their roles, too: the start after a way back deletes them.
+func (k Keeper) savePresent(ctx context.Context, store snapshot.Keeper, roles []string) (string, error) {
+	copier, err := store.Copier(ctx)
+	if err != nil {
+		return "", err
+	}
+	if err := pgtools.NoteStaged(k.Config, roles); err != nil {
+		return "", err
+	}
+	defer pgtools.ForgetStaged(k.Config)
+	present, err := store.Save(ctx, copier, snapshotstore.Temporary)
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return "", err
+	}
+	present.Bytes = 0 // so that it is not the one to restore if the user names none
+	if present, err = store.Rename(ctx, present, snapshotstore.BeforeRestore(time.Now())); err != nil {
+		return "", err
 	}
 	return present.Name, nil
 }
 
-func (k Keeper) savePresent(ctx context.Context, store snapshot.Keeper) (snapshotstore.Snapshot, error) {
-	copier, err := store.Copier(ctx)
-	if err != nil {
-		return snapshotstore.Snapshot{}, err
+// replace applies the changes like applyAll. Meanwhile a note says where the data from before is.
+func (k Keeper) replace(ctx context.Context, changes []change, backup, kept string) (intact bool, err error) {
+	before, wasUnfinished := k.Config.Unfinished(project.Restore)
+	if err := k.Config.Begin(project.Unfinished{
+		Operation: project.Restore, What: "the restore of " + backup + " has not ended, so some databases can lack it",
+		Remedy: "Go back to the data from before: pawskind restore " + kept,
+	}); err != nil {
+		return true, err
 	}
-	return store.Save(ctx, copier, snapshotstore.Temporary)
+	k.Progress.Show(85, "Replacing the data")
+	intact, err = applyAll(ctx, changes)
+	switch {
+	case intact && err != nil && wasUnfinished:
+		err = errors.Join(err, k.Config.Begin(before))
+	case intact:
+		k.Config.End(project.Restore)
+	}
+	return intact, err
 }
 
 // checkRoom returns an error if the members of PostgreSQL have no room for the databases of a backup beside their own.
@@ -77,21 +108,21 @@ func (k Keeper) checkRoom(ctx context.Context, m backupformat.Manifest) error {
 	}
 	needed := int64(0)
 	for _, d := range m.Postgres {
-		needed += d.Bytes * int64(env.Spec.Postgres.Replicas)
+		needed += 2 * d.Bytes * int64(env.Spec.Postgres.Replicas) // the snapshot has them, too
 	}
 	return k.CheckDiskSpaceFor(ctx, needed)
 }
 
 // prepare returns the changes that replace the data.
 func (k Keeper) prepare(ctx context.Context, t target, b backupformat.Draft) (changes []change, err error) {
-	if err := errors.Join(k.checkRoom(ctx, b.Manifest), t.postgres.clean(ctx)); err != nil {
+	if err := errors.Join(k.checkRoom(ctx, b.Manifest), t.postgres.DropWorking(ctx, nil)); err != nil {
 		return nil, err
 	}
 	var last []change
 	if b.Postgres != nil {
 		var roles change
 		changes, roles, err = t.postgres.prepare(ctx, b, func(share float64, file string) {
-			k.Progress.Show(35+int(30*share), "Reading %s", file)
+			k.Progress.Show(20+int(40*share), "Reading %s", file)
 		})
 		if last = append(last, roles); err != nil {
 			return nil, err
@@ -106,7 +137,7 @@ func (k Keeper) prepare(ctx context.Context, t target, b backupformat.Draft) (ch
 		changes = append(changes, k.changeEtcd(keys))
 	}
 	if b.Redis != nil {
-		k.Progress.Show(75, "Reading %s", backupformat.RedisFile)
+		k.Progress.Show(70, "Reading %s", backupformat.RedisFile)
 		err = k.withRedis(ctx, b.Folder, func(server *scratch.Redis) error {
 			client := server.Client()
 			defer func() { _ = client.Close() }()

@@ -59,5 +59,5 @@ func (s server) restore(b backupformat.Draft) {
 	require.NoError(s.t, err)
 	_, err = applyAll(s.t.Context(), changes)
 	require.NoError(s.t, err)
-	require.NoError(s.t, s.clean(s.t.Context()))
+	require.NoError(s.t, s.DropWorking(s.t.Context(), nil))
 }

@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"io"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -12,9 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/db/cache"
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/stack/patroni"
 )
 
 // target is the running databases.
@@ -50,17 +47,13 @@ func (k Keeper) connect(ctx context.Context) (t target, err error) {
 	if err != nil {
 		return t, err
 	}
-	return target{redis: keys.WithTimeout(redisTimeout), postgres: k.restorer(pgtools.Server{
-		Socket: patroni.SocketDir,
-		Run: func(ctx context.Context, in io.Reader, out io.Writer, command ...string) error {
-			return e.Exec(ctx, engine.Process{Target: leader, In: in, Out: out}, command...)
-		},
-		Connect: func(ctx context.Context, database string) (*pgx.Conn, error) {
-			config := admin.Config()
-			config.Database = database
-			return pgx.ConnectConfig(ctx, config)
-		},
-	})}, nil
+	server := pgtools.InPod(e, leader)
+	server.Connect = func(ctx context.Context, database string) (*pgx.Conn, error) {
+		config := admin.Config()
+		config.Database = database
+		return pgx.ConnectConfig(ctx, config)
+	}
+	return target{redis: keys.WithTimeout(redisTimeout), postgres: k.restorer(server)}, nil
 }
 
 // restorer returns what restores the project's databases into a server.

@@ -3,8 +3,11 @@ package backup
 import (
 	"context"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/host/project"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/snapshot"
@@ -31,7 +34,7 @@ func (k Keeper) Rehearse(ctx context.Context, copier snapshotstore.Copier, versi
 
 // Leave prepares a start with another major version of PostgreSQL. It stops the cluster, saves all data as a backup and
 // a snapshot of this name, and deletes the cluster with the data of PostgreSQL and etcd. All other data stays.
-func (k Keeper) Leave(ctx context.Context, name, version string) error {
+func (k Keeper) Leave(ctx context.Context, name, from, version string) error {
 	c, nodes, err := k.OwnCluster(ctx)
 	if err != nil {
 		return err
@@ -45,6 +48,14 @@ func (k Keeper) Leave(ctx context.Context, name, version string) error {
 		return err
 	}
 	if _, _, err := k.save(ctx, copier, Order{Name: name, Snapshot: true}); err != nil {
+		return err
+	}
+	if err := k.Config.Begin(project.Unfinished{
+		Operation: project.Upgrade,
+		What:      "the upgrade to PostgreSQL " + version + " has not ended, so its data can be missing",
+		Remedy: fmt.Sprintf("Set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
+			from, project.File, name),
+	}); err != nil {
 		return err
 	}
 	if err := c.Delete(ctx); err != nil {

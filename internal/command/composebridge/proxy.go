@@ -28,9 +28,8 @@ const labelState = "pawskind.joined"
 
 // Proxy is a container that forwards connections to a cluster's databases.
 type Proxy struct {
-	Engine *engine.Engine
-	// Cluster is the name of the cluster.
-	Cluster string
+	Engine  *engine.Engine
+	Cluster *cluster.Owned
 }
 
 // Wanted is what a proxy forwards, and where its clients are.
@@ -67,7 +66,12 @@ func Ports(stack project.Stack) map[int]int32 {
 	return ports
 }
 
-func (p Proxy) name() string { return p.Cluster + "-databases" }
+// Companion returns the proxy of the cluster with a name.
+func Companion(name string) cluster.Companion {
+	return cluster.Companion{Name: name + "-databases", Mark: cluster.LabelMark(labelState)}
+}
+
+func (p Proxy) name() string { return Companion(p.Cluster.Name).Name }
 
 // Start makes the databases reachable. It changes nothing if they are.
 func (p Proxy) Start(ctx context.Context, w Wanted) error {
@@ -86,24 +90,12 @@ func (p Proxy) Start(ctx context.Context, w Wanted) error {
 	if err == nil && strings.TrimSpace(string(out)) == fmt.Sprintf("%s true %d", state, len(w.Networks)+1) {
 		return nil
 	}
-	if err := p.Remove(ctx); err != nil {
+	if err := p.Cluster.FreeName(ctx, Companion(p.Cluster.Name)); err != nil {
 		return err
 	}
 	create := []string{
-		"create",
-		"--name",
-		p.name(),
-		"--network",
-		cluster.Network,
-		"--restart",
-		"unless-stopped",
-		"--read-only",
-		"--cap-drop",
-		"ALL",
-		"--label",
-		labelState + "=" + state,
-		w.Image,
-		"forward",
+		"create", "--name", p.name(), "--network", cluster.Network, "--restart", "unless-stopped", "--read-only",
+		"--cap-drop", "ALL", "--label", labelState + "=" + state, p.Cluster.Label(), w.Image, "forward",
 	}
 	steps := [][]string{append(create, arguments(w)...)}
 	for _, network := range w.Networks {
@@ -146,12 +138,7 @@ func (p Proxy) Check(ctx context.Context, networks []project.Network, names []st
 
 // Remove removes the container, so that Docker Compose can delete its networks.
 func (p Proxy) Remove(ctx context.Context) error {
-	out, err := p.Engine.Output(ctx, "ps", "--all", "--quiet",
-		"--filter", "label="+labelState, "--filter", "name=^"+p.name()+"$")
-	if err != nil || len(strings.TrimSpace(string(out))) == 0 {
-		return err
-	}
-	return p.Engine.Remove(ctx, p.name())
+	return p.Cluster.RemoveCompanion(ctx, Companion(p.Cluster.Name))
 }
 
 // ensureNetwork creates a network that Docker Compose has not created yet, so that it takes it for its own.
@@ -187,19 +174,19 @@ func (p Proxy) checkNames(ctx context.Context, networks []project.Network, names
 	if err != nil {
 		return err
 	}
-	if container, name := p.owner(string(out), names); container != "" {
+	if container, name := otherWithName(string(out), p.name(), names); container != "" {
 		return problem.New(problem.General, "%s is also the name of the container %s", name, container).
 			Do("Remove it, then run pawskind up again: %s rm --force %s", p.Engine.Kind, container)
 	}
 	return nil
 }
 
-// owner returns the first other container that has one of the names, and this name. The table has a container a line,
-// followed by its names.
-func (p Proxy) owner(table string, names []string) (container, name string) {
+// otherWithName returns the first other container that has one of the names, and this name. The table has a container
+// a line, followed by its names.
+func otherWithName(table, own string, names []string) (container, name string) {
 	for line := range strings.Lines(table) {
 		words := strings.Fields(line)
-		if len(words) == 0 || strings.TrimPrefix(words[0], "/") == p.name() {
+		if len(words) == 0 || strings.TrimPrefix(words[0], "/") == own {
 			continue
 		}
 		for _, alias := range words[1:] {

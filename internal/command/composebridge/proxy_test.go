@@ -9,12 +9,12 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 )
 
-func TestOwner_FindsAnotherContainerOfTheName(t *testing.T) {
-	p, names := Proxy{Cluster: "shop"}, []string{"db", "cache"}
+func TestOtherWithName_FindsAnotherContainerOfTheName(t *testing.T) {
+	names := []string{"db", "cache"}
 	const own = "/shop-databases db cache 5f1c\n"
-	container, _ := p.owner(own+"/shop-web-1 web shop-web-1\n/alone\n\n", names)
+	container, _ := otherWithName(own+"/shop-web-1 web shop-web-1\n/alone\n\n", "shop-databases", names)
 	require.Empty(t, container)
-	container, name := p.owner(own+"/shop-db-1 shop-db-1 DB\n", names)
+	container, name := otherWithName(own+"/shop-db-1 shop-db-1 DB\n", "shop-databases", names)
 	require.Equal(t, "shop-db-1", container)
 	require.Equal(t, "DB", name)
 }

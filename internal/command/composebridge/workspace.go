@@ -3,17 +3,13 @@ package composebridge
 import (
 	"context"
 
+	"github.com/paws360/pawskind/internal/host/cluster"
+
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 // Leave removes the container in the networks of Docker Compose, which could not delete them otherwise.
-func Leave(ctx context.Context, w *workspace.Workspace) error {
-	e, err := w.Engine(ctx)
-	if err != nil {
-		return err
-	}
-	return Proxy{Engine: e, Cluster: w.Config.Name}.Remove(ctx)
-}
+func Leave(ctx context.Context, c *cluster.Owned) error { return Proxy{Cluster: c}.Remove(ctx) }
 
 // Check returns an error if services stay in Docker Compose and cannot reach the databases.
 func Check(ctx context.Context, w *workspace.Workspace) error {
@@ -28,6 +24,10 @@ func Check(ctx context.Context, w *workspace.Workspace) error {
 	if err != nil {
 		return err
 	}
+	c, _, err := w.OwnCluster(ctx)
+	if err != nil {
+		return err
+	}
 	stack := w.Config.Stack
-	return Proxy{Engine: e, Cluster: w.Config.Name}.Check(ctx, stack.Networks, stack.DatabaseHosts())
+	return Proxy{Engine: e, Cluster: c}.Check(ctx, stack.Networks, stack.DatabaseHosts())
 }

@@ -52,8 +52,8 @@ func Find(ctx context.Context, e *engine.Engine) ([]Environment, error) {
 		if err != nil {
 			return nil, err
 		}
-		data, _ := c.Volumes(ctx, nodes) // it can be deleted by now
-		all = addCluster(all, name, data, nodes)
+		marks, _ := c.Marks(ctx, nodes) // it can be deleted by now
+		all = addCluster(all, name, marks, nodes)
 	}
 	for i := range all {
 		one := &all[i]
@@ -68,11 +68,14 @@ func Find(ctx context.Context, e *engine.Engine) ([]Environment, error) {
 
 // addCluster gives a cluster to the environment that has its data. Projects can have the same name, and those that an
 // earlier release has started are not known.
-func addCluster(all []Environment, name, data string, nodes []cluster.Node) []Environment {
+func addCluster(all []Environment, name string, marks cluster.Marks, nodes []cluster.Node) []Environment {
+	data := marks.Data
 	folder, usual := strings.CutSuffix(data, filepath.Join("/", project.LocalFolder, "data", name))
 	i := -1
 	for j, one := range all { // a project that was moved is known twice
-		if one.Name == name && one.Data == data && (i < 0 || !one.IsGone()) {
+		isOwn := one.Checkout == marks.Checkout && one.Checkout != "" ||
+			one.Data == data && (one.Checkout == "" || marks.Checkout == "")
+		if one.Name == name && isOwn && (i < 0 || !one.IsGone()) {
 			i = j
 		}
 	}
@@ -80,7 +83,7 @@ func addCluster(all []Environment, name, data string, nodes []cluster.Node) []En
 	case i >= 0:
 		all[i].nodes = nodes
 	case usual && project.Owned(folder):
-		k := project.Known{Name: name, Folder: folder, Data: data, Ports: []project.HostPort{}}
+		k := project.Known{Name: name, Folder: folder, Data: data, Ports: []project.HostPort{}, Checkout: marks.Checkout}
 		all = append(all, Environment{Known: k, nodes: nodes})
 	}
 	return all

@@ -18,10 +18,11 @@ func TestAddCluster(t *testing.T) {
 		return Environment{Known: project.Known{Name: "shop", Folder: folder, Data: "/data/shop"}}
 	}
 	for _, all := range [][]Environment{{known(gone), known(here)}, {known(here), known(gone)}} {
-		for _, one := range addCluster(all, "shop", "/data/shop", nodes) {
+		for _, one := range addCluster(all, "shop", cluster.Marks{Data: "/data/shop"}, nodes) {
 			require.Equal(t, one.Folder == here, one.nodes != nil, "the cluster of a moved project is in use")
 		}
 	}
-	require.Equal(t, here, addCluster(nil, "old", here+"/.local/data/old", nodes)[0].Folder, "of an earlier release")
-	require.Empty(t, addCluster(nil, "kind", "", nodes), "of another tool")
+	earlier := cluster.Marks{Data: here + "/.local/data/old"}
+	require.Equal(t, here, addCluster(nil, "old", earlier, nodes)[0].Folder, "of an earlier release")
+	require.Empty(t, addCluster(nil, "kind", cluster.Marks{}, nodes), "of another tool")
 }

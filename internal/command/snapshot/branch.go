@@ -3,6 +3,8 @@ package snapshot
 import (
 	"context"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/githook"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -10,8 +12,11 @@ import (
 )
 
 // OwnBranch notes that the present data belongs to the git branch that is checked out, if there is one.
-func OwnBranch(ctx context.Context, w *workspace.Workspace) error {
+func OwnBranch(ctx context.Context, w *workspace.Workspace, user workspace.User) error {
 	if _, present, err := githook.Switched(ctx, w.Config.Root); err == nil && present != "" {
+		if _, err := w.AskConsent(ctx, user.ConfirmLoss, consent.Data); err != nil {
+			return err
+		}
 		if err := (Keeper{w}).Own(present); err != nil {
 			return problem.New(problem.FileFailed, "cannot write to the folder of the snapshots").Because(err)
 		}

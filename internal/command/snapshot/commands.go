@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/render"
@@ -68,7 +70,7 @@ func Restore(ctx context.Context, w *workspace.Workspace, user up.User, name str
 	return k.restoreAndStart(ctx, user, one, false)
 }
 
-// Undo puts back the data that the last restore has replaced, and starts the stack.
+// Undo puts back the data that the last restore or drill has replaced, and starts the stack.
 func Undo(ctx context.Context, w *workspace.Workspace, user up.User) error {
 	k := Keeper{w}
 	list, err := k.List()
@@ -100,6 +102,10 @@ func (k Keeper) restoreAndStart(ctx context.Context, user up.User, one snapshots
 	if err := user.ConfirmLoss(fmt.Sprintf(question, one.Name, one.Time.Local().Format(time.DateTime))); err != nil {
 		return err
 	}
+	// Before the cluster can be deleted: one of an earlier release shows what needs no question.
+	if _, err := k.AskFor(ctx, user.ConfirmLoss, consent.Of(config, env)); err != nil {
+		return err
+	}
 	options := up.Again(ctx, k.Workspace)
 	kept, _, err := progress.During(user, func(p *progress.Progress) (string, error) {
 		return k.Restore(ctx, one, env, move, p)
@@ -127,9 +133,14 @@ func Delete(ctx context.Context, w *workspace.Workspace, user workspace.User, na
 			return err
 		}
 	}
+	defer k.Config.ForgetDataOwner()
 	defer k.Store().RemoveEmpty()
 	for _, name := range names {
-		if err := k.Remove(ctx, name); err != nil {
+		data, err := k.Data(ctx)
+		if err == nil {
+			err = data.Discard(ctx, k.Store().Path(name))
+		}
+		if err != nil {
 			return err
 		}
 		user.Done("Deleted %s", name)

@@ -41,14 +41,14 @@ func volumes(ctx context.Context, place datadir.Place, data string) ([]string, e
 	found, err := place.Glob(ctx, data, "*/*")
 	return slices.DeleteFunc(found, func(name string) bool {
 		namespace, volume, _ := strings.Cut(name, "/")
-		return slices.Contains(lasting, namespace) || volume == ownerFile
+		return slices.Contains(lasting, namespace) || strings.HasPrefix(volume, ".")
 	}), err
 }
 
 // exchangeRunning exchanges the data of the databases while the apps run on. Those that run once run again, because the
 // restored data can be from before. The data can be exchanged also if there is an error.
 func (k Keeper) exchangeRunning(
-	ctx context.Context, c *cluster.Cluster, env *v1alpha1.PawsEnvironment, name string,
+	ctx context.Context, c *cluster.Owned, env *v1alpha1.PawsEnvironment, name string,
 ) (exchanged bool, err error) {
 	client, err := k.Client(ctx)
 	if err == nil {
@@ -72,7 +72,7 @@ func (k Keeper) exchangeRunning(
 
 // swapVolumes exchanges the volumes of a running environment and those of a snapshot.
 func (k Keeper) swapVolumes(
-	ctx context.Context, c *cluster.Cluster, env *v1alpha1.PawsEnvironment, name string,
+	ctx context.Context, c *cluster.Owned, env *v1alpha1.PawsEnvironment, name string,
 ) (exchanged bool, err error) {
 	place, err := k.Data(ctx)
 	if err != nil {

@@ -18,11 +18,8 @@ import (
 // Keeper keeps the snapshots of a project's cluster.
 type Keeper struct{ *workspace.Workspace }
 
-// Store returns the store of the cluster's snapshots. It is beside the cluster's data, so that reset keeps it and
-// data can be moved.
-func (k Keeper) Store() snapshotstore.Store {
-	return snapshotstore.Store{Folder: filepath.Join(k.Config.Snapshots(), k.Config.Name)}
-}
+// Store returns the store of the cluster's snapshots.
+func (k Keeper) Store() snapshotstore.Store { return snapshotstore.Of(k.Config) }
 
 // Copier returns what copies the data while the nodes run. It continues nodes that an interrupted copy has left frozen,
 // but none that the user has paused.
@@ -63,6 +60,9 @@ func (k Keeper) Copier(ctx context.Context) (snapshotstore.Copier, error) {
 
 // List returns the snapshots, the newest first.
 func (k Keeper) List() ([]snapshotstore.Snapshot, error) {
+	if err := k.Config.CheckDataOwner(); err != nil {
+		return nil, err
+	}
 	list, err := k.Store().List()
 	if err != nil {
 		return list, problem.New(problem.FileFailed, "cannot read the snapshots").Because(err)

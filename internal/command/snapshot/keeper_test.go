@@ -30,13 +30,13 @@ func TestRemove_RefusesTheWholeStore(t *testing.T) {
 }
 
 func TestExchange_KeepsWhatWasThere(t *testing.T) {
-	k := Keeper{Workspace: &workspace.Workspace{Config: &project.Config{
-		Name: "pawskind", DataDir: t.TempDir(), Root: t.TempDir(),
-	}}}
+	k := withSnapshots(t)
+	place, err := datadir.Open(t.Context(), &engine.Engine{}, k.Config)
+	require.NoError(t, err)
 	store, present := k.Store(), k.Config.ClusterData()
 	restore := func(name string) string {
 		require.NoError(t, os.MkdirAll(filepath.Join(store.Data(name), "of-"+name), 0o755))
-		kept, err := k.exchange(t.Context(), datadir.Place{Engine: &engine.Engine{}, Folder: k.Config.DataDir}, name)
+		kept, _, err := k.exchange(t.Context(), place, name)
 		require.NoError(t, err)
 		require.DirExists(t, filepath.Join(present, "of-"+name))
 		return kept
@@ -52,7 +52,10 @@ func TestExchange_KeepsWhatWasThere(t *testing.T) {
 
 // withSnapshots returns the keeper of a project with these snapshots, each a minute newer than the one before.
 func withSnapshots(t *testing.T, names ...string) Keeper {
-	config := &project.Config{Name: "pawskind", Namespace: "shop", DataDir: t.TempDir(), Root: t.TempDir()}
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	config, err := project.Load(t.TempDir(), nil, map[string]string{"namespace": "shop"})
+	require.NoError(t, err)
 	k := Keeper{Workspace: &workspace.Workspace{Config: config}}
 	for i, name := range names {
 		require.NoError(t, os.MkdirAll(k.Store().Data(name), 0o755))

@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/project"
+
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -43,44 +46,72 @@ func (k Keeper) Replace(
 		return "", err
 	}
 	defer unlock()
-	name := snapshotstore.BeforeRestore(time.Now())
 	c, nodes, err := k.OwnCluster(ctx)
 	if err != nil {
 		return "", err
 	}
+	name := snapshotstore.BeforeRestore(time.Now())
 	discard := func() error { return k.Remove(ctx, name) }
-	if move && !one.Saved() && datadir.HasData(k.Config.ClusterData()) {
-		// The present data takes its place, so nothing has to be copied.
+	switch moves := move && !one.Saved() && datadir.HasData(k.Config.ClusterData()); {
+	case moves && one.RolledBack(): // the next drill would delete the present data under that name
+		discard, err = func() error { return nil }, k.rename(ctx, one.Name, name)
+	case moves: // the present data takes its place, so nothing has to be copied
 		name, discard = one.Name, func() error { return nil }
-	} else {
+	default:
 		p.Show(5, "Copying the snapshot")
-		if err := k.copySnapshot(ctx, one.Name, name); err != nil {
-			return "", errors.Join(err, discard())
-		}
+		err = k.copySnapshot(ctx, one.Name, name)
 	}
-	if k.fits(ctx, nodes, env, k.Store().Data(name)) {
-		p.Show(50, "Exchanging the data")
-		k.checkpoint(ctx) // for the way back
-		exchanged, err := k.exchangeRunning(ctx, c, env, name)
-		if !exchanged {
-			return "", errors.Join(err, discard())
-		}
-		kept, renaming := k.keepReplaced(ctx, name)
-		return kept, errors.Join(err, renaming)
+	if err == nil {
+		err = k.expect(name, project.Unfinished{
+			What: "A restore of " + one.Name + " was interrupted before it changed the data", Remedy: "Run it again",
+			Exchanged: "A restore of " + one.Name + " was interrupted after it had exchanged the data. " +
+				"The data from before is the snapshot " + name,
+		})
 	}
-	// The cluster can know more than the older data: that a migration has run, for example.
-	p.Show(50, "Deleting the cluster")
-	if err := c.Delete(ctx); err != nil {
-		return "", errors.Join(err, discard())
-	}
-	place, err := k.Data(context.WithoutCancel(ctx))
 	if err != nil {
 		return "", errors.Join(err, discard())
 	}
-	if kept, err = k.exchange(ctx, place, name); err != nil || kept == "" {
-		return kept, err
+	kept, exchanged, err := k.exchangeWith(ctx, target{c, nodes, env}, name, p)
+	k.arrived(err)
+	if !exchanged {
+		return "", errors.Join(err, discard())
 	}
-	return k.keepReplaced(ctx, kept)
+	k.Config.End(project.Upgrade, project.Restore)
+	if kept == "" {
+		return "", err
+	}
+	kept, renaming := k.keepReplaced(ctx, kept)
+	return kept, errors.Join(err, renaming)
+}
+
+// target is the cluster whose data is replaced.
+type target struct {
+	cluster *cluster.Owned
+	nodes   []cluster.Node
+	env     *v1alpha1.PawsEnvironment
+}
+
+// exchangeWith exchanges the present data and that in a snapshot's folder. That can have happened also if there is an
+// error.
+func (k Keeper) exchangeWith(ctx context.Context, t target, name string, p *progress.Progress) (
+	kept string, exchanged bool, err error,
+) {
+	if k.fits(ctx, t.nodes, t.env, k.Store().Data(name)) {
+		p.Show(50, "Exchanging the data")
+		k.checkpoint(ctx) // for the way back
+		exchanged, err = k.exchangeRunning(ctx, t.cluster, t.env, name)
+		return name, exchanged, err
+	}
+	// The cluster can know more than the older data: that a migration has run, for example.
+	p.Show(50, "Deleting the cluster")
+	if err := t.cluster.Delete(ctx); err != nil {
+		return "", false, err
+	}
+	place, err := k.Data(context.WithoutCancel(ctx))
+	if err != nil {
+		return "", false, err
+	}
+	return k.exchange(ctx, place, name)
 }
 
 // keepReplaced gives the snapshot with the replaced data a name that says so. It can still have that of the data which
@@ -106,25 +137,25 @@ func (k Keeper) copySnapshot(ctx context.Context, from, to string) error {
 }
 
 // exchange exchanges the present data and that in a snapshot's folder in one step. An interruption loses neither.
-func (k Keeper) exchange(ctx context.Context, place datadir.Place, name string) (kept string, err error) {
+func (k Keeper) exchange(ctx context.Context, place datadir.Place, name string) (kept string, done bool, err error) {
 	store, present := k.Store(), k.Config.ClusterData()
 	if _, err := os.Stat(present); errors.Is(err, fs.ErrNotExist) { // after a reset
 		if err := place.Rename(ctx, store.Data(name), present); err != nil {
-			return "", err
+			return "", errors.Is(err, datadir.ErrUnfinished), err
 		}
-		return "", place.Delete(ctx, store.Path(name))
+		return "", true, place.Delete(ctx, store.Path(name))
 	}
 	if err := errors.Join(secrets.Adopt(filepath.Join(present, snapshotstore.SecretsFile), k.Config.SecretsFile()),
 		k.describe(name)); err != nil {
-		return "", err
+		return "", false, err
 	}
 	if err := place.Swap(ctx, present, store.Data(name)); err != nil {
-		return "", err
+		return name, errors.Is(err, datadir.ErrUnfinished), err
 	}
 	for _, folder := range lasting {
 		_ = place.Rename(ctx, filepath.Join(store.Data(name), folder), filepath.Join(present, folder))
 	}
-	return name, nil
+	return name, true, nil
 }
 
 // lasting are folders of data that stay with the cluster: log messages and metrics.

@@ -9,10 +9,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/datadir"
+
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/progress"
-	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -29,7 +31,11 @@ func (k Keeper) ownerOf(data string) string {
 
 // Own notes which branch the present data belongs to.
 func (k Keeper) Own(branch string) error {
-	if err := render.Folders(k.Config.ClusterData(), nil); err != nil { // there need be no data yet
+	err := datadir.Check(k.Config)
+	if err == nil && !confined.Exists(k.Config.ClusterData()) {
+		err = datadir.Create(k.Config, consent.Given(k.Config), nil)
+	}
+	if err != nil {
 		return err
 	}
 	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)

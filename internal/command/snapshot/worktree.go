@@ -5,6 +5,8 @@ import (
 	"errors"
 	"path/filepath"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
@@ -16,6 +18,9 @@ import (
 
 // CopyFromFirst gives a linked worktree without data a copy of the main worktree's, with its secrets.
 func CopyFromFirst(ctx context.Context, w *workspace.Workspace, user workspace.User) error {
+	if w.Config.Worktree != nil && w.Config.Worktree.Broken {
+		return problem.New(problem.Usage, "git does not find the main worktree").Do("Run git worktree repair in it")
+	}
 	if w.Config.Worktree == nil || w.Config.Worktree.First == "" {
 		return problem.New(problem.Usage, "only a linked git worktree can copy the data of the main one").
 			Do("To take over other data: pawskind restore FOLDER_OF_A_BACKUP")
@@ -33,7 +38,11 @@ func CopyFromFirst(ctx context.Context, w *workspace.Workspace, user workspace.U
 	if !datadir.HasData(first.Config.ClusterData()) {
 		return problem.New(problem.EnvironmentMissing, "%s has no data to copy", settings.Root).Do("Leave out --copy-data")
 	}
-	if err := errors.Join(first.CheckSave(), w.AskConsent(ctx, user.ConfirmLoss, nil)); err != nil {
+	if err := first.CheckSave(); err != nil {
+		return err
+	}
+	grant, err := w.AskConsent(ctx, user.ConfirmLoss)
+	if err != nil {
 		return err
 	}
 	for _, config := range []*project.Config{w.Config, first.Config} {
@@ -45,7 +54,7 @@ func CopyFromFirst(ctx context.Context, w *workspace.Workspace, user workspace.U
 	}
 	_, seconds, err := progress.During(user, func(p *progress.Progress) (any, error) {
 		p.Show(10, "Copying the data of %s", settings.Root)
-		return nil, Keeper{w}.copyFrom(ctx, first)
+		return nil, Keeper{w}.copyFrom(ctx, first, grant)
 	})
 	if err != nil {
 		return problem.OrInterrupted(ctx, problem.New(problem.SnapshotFailed, "the data was not copied").Because(err))
@@ -56,9 +65,12 @@ func CopyFromFirst(ctx context.Context, w *workspace.Workspace, user workspace.U
 }
 
 // copyFrom copies the data of another project. It becomes this one's only when it is complete.
-func (k Keeper) copyFrom(ctx context.Context, other Keeper) error {
+func (k Keeper) copyFrom(ctx context.Context, other Keeper, grant consent.Grant) error {
 	copier, err := other.Copier(ctx)
 	if err != nil {
+		return err
+	}
+	if err := datadir.Create(k.Config, grant, nil); err != nil {
 		return err
 	}
 	if err := k.Store().Create(); err != nil {
@@ -66,7 +78,7 @@ func (k Keeper) copyFrom(ctx context.Context, other Keeper) error {
 	}
 	place, err := k.Data(ctx)
 	if err == nil && copier.Data.Volume != "" && place.Volume == "" && datadir.IsEmpty(place.Folder) {
-		place, err = place.NewVolume(ctx, k.Config.Name)
+		place, err = place.NewVolume(ctx)
 	}
 	if err != nil {
 		return err
@@ -85,7 +97,7 @@ func (k Keeper) copyFrom(ctx context.Context, other Keeper) error {
 		return err
 	}
 	if err := errors.Join(secrets.Adopt(filepath.Join(unfinished, snapshotstore.SecretsFile), other.Config.SecretsFile()),
-		place.Delete(ctx, k.Config.ClusterData())); err != nil { // a failed start can have left empty folders
+		place.Delete(ctx, k.Config.ClusterData())); err != nil { // it has only empty folders
 		return err
 	}
 	return place.Rename(ctx, unfinished, k.Config.ClusterData())

@@ -79,7 +79,7 @@ func onlyAppsFailed(err error) bool {
 }
 
 // hostGateway replaces the word for this machine by its address in the cluster's network.
-func hostGateway(ctx context.Context, env *v1alpha1.PawsEnvironment, c *cluster.Cluster) error {
+func hostGateway(ctx context.Context, env *v1alpha1.PawsEnvironment, c *cluster.Owned) error {
 	var address string
 	for i := range env.Spec.Apps {
 		container := app.Container(env.Spec.Apps[i])

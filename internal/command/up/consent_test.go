@@ -2,18 +2,20 @@ package up
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -92,6 +94,9 @@ func TestWants_ListAllBeyondTheFolder(t *testing.T) {
 		"web is built from HOME": {
 			"compose.yaml": "services: {web: {build: {context: ../home, dockerfile_inline: FROM a}}}",
 		},
+		"web is built from HOME/sub": {"link": "->made/../../home", "../home/sub/Dockerfile": "FROM a",
+			"compose.yaml": "services: {web: {build: {context: ./link/sub, dockerfile_inline: FROM a}, volumes: [./made:/m]}}"},
+		"a reads HOME/key ":        {project.File: "apps: {a: {path: ., kind: dockerfile, dockerfile: HOME/key}}"},
 		"the data is kept in HOME": {project.File: "dataDir: ../home"},
 		"the databases and apps listen at 0.0.0.0, where other machines reach them": {project.File: "bind: 0.0.0.0"},
 		"web gets special rights (privileged)" + root: {"compose.yaml": web("privileged: true"),
@@ -108,36 +113,77 @@ func TestWants_ListAllBeyondTheFolder(t *testing.T) {
 	}
 }
 
+// ask returns the question of a start, to which the user says yes or no.
+func (c clone) ask(agree bool, flags map[string]string) (question string) {
+	_, err := c.open(flags).AskConsent(c.t.Context(), func(text string) error {
+		if question = text; agree {
+			return nil
+		}
+		return errors.New("no")
+	})
+	require.Equal(c.t, question != "" && !agree, err != nil, "%v", err)
+	return question
+}
+
 func TestAskConsent_AsksOnceAndAgainForMore(t *testing.T) {
 	c := newClone(t, map[string]string{"compose.yaml": web("volumes: ['../home:/a:ro']")})
-	ask := func(answer error, existing *consent.Cluster, flags map[string]string) (question string) {
-		err := c.open(flags).AskConsent(t.Context(), func(text string) error {
-			question = text
-			return answer
-		}, existing)
-		require.Equal(t, question != "" && answer != nil, err != nil, "%v", err)
-		return question
-	}
-	no := errors.New("no")
-	require.Contains(t, ask(no, nil, nil), "web reads "+c.home)
-	require.NotEmpty(t, ask(nil, nil, nil), "a refusal is not stored")
-	require.Empty(t, ask(no, nil, map[string]string{"bind": "0.0.0.0"}), "a flag is the user's own wish")
-	require.NoDirExists(t, filepath.Join(c.root, ".local"), "the answer is not in the repository")
+	require.Contains(t, c.ask(false, nil), "web reads "+c.home)
+	require.NotEmpty(t, c.ask(true, nil), "a refusal is not stored")
+	require.Empty(t, c.ask(false, map[string]string{"bind": "0.0.0.0"}), "a flag is the user's own wish")
 	c.write(map[string]string{"compose.yaml": web("volumes: [../home:/a]")})
-	require.Contains(t, ask(no, &consent.Cluster{Folders: []string{c.home}}, nil), "reads and writes")
+	require.Contains(t, c.ask(true, nil), "reads and writes")
 
-	c = newClone(t, map[string]string{"compose.yaml": web("volumes: [../home:/a], env_file: ../home/key")})
-	require.Empty(t, ask(no, &consent.Cluster{Folders: []string{c.home}}, nil), "an earlier release has started it")
-	require.Empty(t, ask(no, nil, nil))
+	require.NoError(t, os.Rename(c.root, c.root+"-moved"))
+	moved := clone{t, c.root + "-moved", c.home}
+	require.Empty(t, moved.ask(false, nil), "the answer follows the checkout")
+	c.write(map[string]string{project.File: "compose: compose.yaml\n", "compose.yaml": web("volumes: [../home:/a]")})
+	require.NotEmpty(t, c.ask(false, nil), "another repository is in its place")
 
-	c = newClone(t, map[string]string{project.File: "dataDir: ../home"})
-	require.NotEmpty(t, ask(no, &consent.Cluster{}, nil), "the cluster can be that of another project")
+	answers, err := project.UserFolder("consent")
+	require.NoError(t, err)
+	require.NoError(t, os.RemoveAll(answers))
+	require.NotEmpty(t, moved.ask(false, nil), "a missing answer agrees to nothing")
+}
+
+func TestAskConsent_TakesOverTheAnswerOfAnEarlierRelease(t *testing.T) {
+	for _, sameCheckout := range []bool{true, false} {
+		c := newClone(t, map[string]string{"compose.yaml": web("volumes: [../home:/a]"), ".local/.gitignore": "*\n"})
+		answers, err := project.UserFolder("consent")
+		require.NoError(t, err)
+		file := fmt.Sprintf("%s/%.12x.json", answers, sha256.Sum256([]byte(c.root)))
+		text := fmt.Appendf(nil, `{"project": %q, "agreed": [{"kind": "folder", "what": %q}]}`, c.root, c.home)
+		require.NoError(t, os.WriteFile(file, text, 0o600))
+		if !sameCheckout {
+			require.NoError(t, os.Chtimes(file, time.Time{}, time.Now().Add(-time.Hour)))
+		}
+		for range 2 {
+			require.Equal(t, sameCheckout, c.ask(false, nil) == "")
+		}
+	}
+}
+
+func TestDesired_RefusesClaimsBeyondTheVolumesOfApps(t *testing.T) {
+	for claim, refusal := range map[string]string{
+		"../../../../../home/bin": "cannot be the name of a claim", "data-patroni-1": "the data of a database",
+		"mount-DIGEST": "a folder of this machine", "uploads": "",
+	} {
+		c := newClone(t, map[string]string{"compose.yaml": web("volumes: ['../home:/a:ro']")})
+		claim = strings.ReplaceAll(claim, "DIGEST", fmt.Sprintf("%.5x", sha256.Sum256([]byte(c.home))))
+		c.write(map[string]string{project.File: "compose: compose.yaml\n" +
+			"spec: {apps: [{name: web, image: a, container: {mounts: [{path: /a, claim: " + claim + "}]}}]}"})
+		if _, err := c.open(nil).Desired(); refusal == "" {
+			require.NoError(t, err)
+		} else {
+			require.ErrorContains(t, err, refusal)
+		}
+	}
 }
 
 func TestAskConsent_RefusesCommittedLinksAmongTheData(t *testing.T) {
 	c := newClone(t, map[string]string{project.File: "", ".local/data/pawskind/paws360/volumes/a": "->/etc"})
 	require.NoError(t, exec.Command("sh", "-c", `cd "$0" && git init -q && git add -f .`, c.root).Run())
-	require.ErrorContains(t, c.open(nil).AskConsent(t.Context(), nil, nil), "has the link .local/data/")
+	_, err := c.open(nil).AskConsent(t.Context(), nil)
+	require.ErrorContains(t, err, "has the link .local/data/")
 }
 
 func TestPreview_GivesNothingOfTheSystemOrOfPawskind(t *testing.T) {
@@ -190,7 +236,7 @@ func TestOutgrown_NeedsTheFolderOnlyIfAServiceMountsIt(t *testing.T) {
 		env, err := w.Desired()
 		require.NoError(t, err)
 		s := New(w, env, refusing{}, Options{})
-		_, err = s.outgrown(cluster.Record{}, cluster.Config{Mounts: render.HostFolders(w.Config)})
+		_, err = s.outgrown(cluster.Record{}, render.HostFolders(w.Config))
 		require.Equal(t, needed == 1, err != nil, keys)
 	}
 }
@@ -198,11 +244,3 @@ func TestOutgrown_NeedsTheFolderOnlyIfAServiceMountsIt(t *testing.T) {
 type refusing struct{ noUser }
 
 func (refusing) ConfirmLoss(question string) error { return errors.New(question) }
-
-func TestFolders_RefusesAFolderWithSources(t *testing.T) {
-	c := newClone(t, map[string]string{"pawskind/main.go": ""})
-	require.ErrorContains(t, render.Folders(filepath.Join(c.root, "pawskind"), nil), "was not created by pawskind")
-	info, err := os.Stat(filepath.Join(c.root, "pawskind"))
-	require.NoError(t, err)
-	require.NotEqual(t, os.FileMode(0o700), info.Mode().Perm())
-}

@@ -3,6 +3,8 @@ package up
 import (
 	"context"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
@@ -21,18 +23,26 @@ func (s *Start) deleteOldCluster(ctx context.Context) error {
 	return s.cluster.Delete(ctx)
 }
 
+// reserveNames checks that nothing has taken the names of the new cluster during the builds.
+func (s *Start) reserveNames(ctx context.Context) error { return s.cluster.Reserve(ctx) }
+
 // createCluster creates the cluster. The operator is installed as soon as the API responds, while kind still sets up
 // network and storage.
 func (s *Start) createCluster(ctx context.Context) error {
 	s.Show(12, "Creating the cluster")
-	return s.cluster.Create(ctx, s.clusterConfig(s.nodeImage))
+	config, err := s.clusterConfig(s.nodeImage)
+	if err != nil {
+		return err
+	}
+	s.record = new(config.Record())
+	return s.cluster.Create(ctx, config)
 }
 
 // deleteNewCluster undoes createCluster.
 func (s *Start) deleteNewCluster(ctx context.Context) error {
 	s.Note("Removing the new cluster. Its data is kept in %s", datadir.Describe(s.Config.ClusterData()))
 	err := s.cluster.Delete(ctx)
-	cluster.DeleteStores(ctx, s.engine, s.Config.Name) // they may be incomplete
+	s.cluster.DeleteStores(ctx) // they may be incomplete
 	return err
 }
 
@@ -65,15 +75,23 @@ func (s *Start) setUpStorage(ctx context.Context) error {
 	if err := s.client.AdoptStorage(ctx); err != nil {
 		return err
 	}
-	return cluster.WriteRecord(ctx, s.client.Kube, s.clusterConfig(s.nodeImage).Record())
+	return cluster.WriteRecord(ctx, s.client.Kube, *s.record)
 }
 
-func (s *Start) clusterConfig(image string) cluster.Config {
+// clusterConfig returns the configuration of a new cluster, with the paths as they are now.
+func (s *Start) clusterConfig(image string) (cluster.Config, error) {
 	kubeadm, containerd := nodeimage.KindPatches(s.engine)
-	return cluster.Config{
+	config := cluster.Config{
 		DataVolume: cluster.Volume{Name: s.data.Volume, Folder: s.data.Source(s.Config.ClusterData())},
 		Name:       s.Config.Name, Nodes: s.Config.Nodes, Image: image, DataDir: s.Config.ClusterData(), Bind: s.Config.Bind,
-		AuditPolicy: s.Config.AuditPolicy, Mounts: render.HostFolders(s.Config),
 		KubeadmPatches: kubeadm, ContainerdPatches: containerd,
 	}
+	_, err := s.grant.Path(consent.Data, s.Config.DataDir)
+	if err == nil && s.Config.AuditPolicy != "" {
+		config.AuditPolicy, err = s.grant.Path(consent.File, s.Config.AuditPolicy)
+	}
+	if err == nil {
+		config.Shares, err = render.Shares(s.Config, s.grant)
+	}
+	return config, err
 }

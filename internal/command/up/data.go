@@ -2,9 +2,6 @@ package up
 
 import (
 	"context"
-	"fmt"
-	"os"
-	"path/filepath"
 
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/project"
@@ -14,7 +11,7 @@ import (
 
 // openData finds the place of the project's data.
 func (s *Start) openData(ctx context.Context) (err error) {
-	s.data, err = datadir.Open(ctx, s.engine, s.Config.DataDir)
+	s.data, err = datadir.Open(ctx, s.engine, s.Config)
 	return err
 }
 
@@ -24,7 +21,7 @@ func (s *Start) placeData(ctx context.Context) error {
 		return err
 	}
 	const script = `umask 077 && mkdir -p -- "$1" && touch -- "$1/$2"`
-	if _, err := s.data.Run(ctx, script, s.Config.Name, render.DataMark); err != nil {
+	if _, err := s.data.Run(ctx, script, s.Config.Name, datadir.Mark); err != nil {
 		return problem.New(problem.FileFailed, "cannot write to the volume %s", s.data.Volume).Because(err)
 	}
 	return nil
@@ -40,7 +37,7 @@ func (s *Start) chooseVolume(ctx context.Context) error {
 			"to move it.", project.Relative(s.Config.DataDir))
 		return nil
 	}
-	data, err := s.data.NewVolume(ctx, s.Config.Name)
+	data, err := s.data.NewVolume(ctx)
 	switch {
 	case err == nil:
 		s.data = data
@@ -56,7 +53,7 @@ func (s *Start) chooseVolume(ctx context.Context) error {
 
 // makeFolders creates the folders of claims, once the cluster runs.
 func (s *Start) makeFolders(ctx context.Context, claims []render.Claim) error {
-	if err := render.Folders(s.Config.ClusterData(), claims); err != nil || s.data.Volume == "" {
+	if err := datadir.Create(s.Config, s.grant, render.Folders(claims)); err != nil || s.data.Volume == "" {
 		return err
 	}
 	return s.cluster.MakeFolders(ctx, render.NodeFolders(claims))
@@ -64,13 +61,11 @@ func (s *Start) makeFolders(ctx context.Context, claims []render.Claim) error {
 
 // checkMount returns why the cluster has to be created again if its nodes do not see the data, and the user agrees.
 func (s *Start) checkMount(ctx context.Context) (string, error) {
-	if _, err := os.Stat(filepath.Join(s.Config.ClusterData(), render.DataMark)); err != nil {
-		return "", nil //nolint:nilerr // a folder with foreign files has no mark
-	}
-	if seen, err := s.cluster.Sees(ctx, render.DataMark); seen || err != nil {
+	if seen, err := s.cluster.Sees(ctx, datadir.Mark); seen || err != nil {
 		return "", err
 	}
-	const reason = "has an empty folder in place of its data"
-	s.Clear()
-	return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
+	return s.recreate("has an empty folder in place of its data")
 }
+
+// holdVolumes keeps a prune from deleting the volumes of an existing cluster. Its holder can have been stopped.
+func (s *Start) holdVolumes(ctx context.Context) error { return s.cluster.Hold(ctx, s.data.Volume) }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/datadir"
+
 	"github.com/paws360/pawskind/internal/command/secrets/generate"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
@@ -29,8 +31,10 @@ func (s *Start) warnOfBuilds(context.Context) error {
 
 // createFolders creates the folders of the volumes.
 func (s *Start) createFolders(context.Context) error {
-	return render.Folders(s.Config.ClusterData(), render.Claims(s.env))
+	return datadir.Create(s.Config, s.grant, render.Folders(render.Claims(s.env)))
 }
 
 // createSources creates the folders that apps mount.
-func (s *Start) createSources(context.Context) error { return render.CreateSources(s.Config.Stack) }
+func (s *Start) createSources(context.Context) error {
+	return render.CreateSources(s.Config.Stack, s.grant)
+}

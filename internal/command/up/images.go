@@ -29,7 +29,7 @@ func (s *Start) ensureImages(ctx context.Context) error {
 	}
 	s.refs, s.toolbox = refs, refs[images.Toolbox]
 	delete(s.refs, images.Toolbox)
-	apps := appimages.Builder{Config: s.Config, Engine: s.engine, Progress: s.Progress}
+	apps := appimages.Builder{Config: s.Config, Engine: s.engine, Progress: s.Progress, Grant: s.grant}
 	s.appRefs, s.leftOut, err = apps.Ensure(ctx, s.env)
 	for _, app := range s.leftOut {
 		s.Clear()

@@ -11,7 +11,7 @@ import (
 
 // joinCompose makes the databases reachable for the services that stay in Docker Compose, if the project has such.
 func (s *Start) joinCompose(ctx context.Context) error {
-	proxy := composebridge.Proxy{Engine: s.engine, Cluster: s.Config.Name}
+	proxy := composebridge.Proxy{Engine: s.engine, Cluster: s.cluster}
 	joined, err := s.Config.Joined()
 	if err != nil {
 		return err

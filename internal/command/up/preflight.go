@@ -16,12 +16,7 @@ func (s *Start) checkHost(ctx context.Context) error {
 	e, engineErr := engine.Detect(ctx, s.Config.Provider)
 	if engineErr == nil {
 		s.engine = e
-		s.cluster = cluster.New(e, s.Config.Name, s.KindLogger(func(step string) { s.Show(-1, "Cluster: %s", step) }))
-		var err error
-		if s.nodes, err = s.cluster.Nodes(ctx); err != nil {
-			return err
-		}
-		if err := s.CheckOwner(ctx, s.cluster, s.nodes); err != nil { // before anything can delete it
+		if err := s.findCluster(ctx); err != nil {
 			return err
 		}
 	}

@@ -18,10 +18,6 @@ const startTimeout = 90 * time.Second
 // incomplete is the problem of a cluster whose creation was interrupted.
 const incomplete = "is incomplete"
 
-// consequence explains why a cluster has to be created again. Its arguments are the name and the reason.
-const consequence = "The cluster %s %s. To change that, it has to be created again. Its databases are kept, " +
-	"your own Kubernetes objects are lost."
-
 // resume starts the nodes of an existing cluster, and finds out whether it has to be created again.
 func (s *Start) resume(ctx context.Context) error {
 	if s.stopped() {
@@ -58,27 +54,31 @@ func (s *Start) connect(ctx context.Context) (string, error) {
 	if s.client, err = kube.NewClient(config); err != nil {
 		return "", err
 	}
-	record, err := cluster.ReadRecord(ctx, s.client.Kube)
-	if err != nil || record == nil {
+	if s.record, err = cluster.ReadRecord(ctx, s.client.Kube); err != nil || s.record == nil {
 		return incomplete, err
 	}
-	wanted := s.clusterConfig("")
-	if record.DataDir != wanted.DataDir {
-		return "", s.OtherProject(record.DataDir)
+	return "", nil
+}
+
+// compare finds out whether a cluster that answers has to be created again for the project as it is now.
+func (s *Start) compare(ctx context.Context) error {
+	wanted, err := s.clusterConfig("")
+	if err != nil {
+		return err
 	}
-	if reason, err := s.checkMount(ctx); reason != "" || err != nil {
-		return reason, err
+	if s.outdated, err = s.checkMount(ctx); s.replaces() || err != nil {
+		return err
 	}
-	if reason, err := s.outgrown(*record, wanted); reason != "" || err != nil {
-		return reason, err
+	if s.outdated, err = s.outgrown(*s.record, wanted.Mounts()); s.replaces() || err != nil {
+		return err
 	}
-	s.nodePorts = record.Ports
-	render.UseNodePorts(s.env, *record)
-	if differences := record.Differences(wanted); len(differences) > 0 {
+	s.nodePorts = s.record.Ports
+	render.UseNodePorts(s.env, *s.record)
+	if differences := s.record.Differences(wanted); len(differences) > 0 {
 		s.Note("The cluster %s differs from pawskind.yaml: %s. To apply the changes: pawskind down, then pawskind up "+
 			"(data is kept).", s.Config.Name, strings.Join(differences, "; "))
 	}
-	return "", nil
+	return nil
 }
 
 // unresponsive decides what to do with a cluster whose API does not answer. It may have objects of the user.
@@ -98,19 +98,18 @@ func (s *Start) unresponsive(ctx context.Context, cause error) (string, error) {
 
 // outgrown returns why the cluster has to be created again for the present services, if the user agrees. Objects that
 // the user has put into it would be lost, so without an answer it stays.
-func (s *Start) outgrown(record cluster.Record, wanted cluster.Config) (string, error) {
-	if folder := record.Unmounted(cluster.Config{Mounts: render.Mounted(s.env, wanted.Mounts)}); folder != "" {
-		reason := "does not see the folder " + folder
-		s.Clear()
-		return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
+func (s *Start) outgrown(record cluster.Record, wanted []cluster.Mount) (string, error) {
+	if m, found := record.Unmounted(render.Mounted(s.env, wanted)); found {
+		if m.ReadOnly = true; slices.Contains(record.Mounts, m) {
+			return s.recreate("cannot write to the folder " + m.Host)
+		}
+		return s.recreate("does not see the folder " + m.Host)
 	}
 	joined, _ := s.Config.Joined()
 	others := cluster.Without(s.hostPorts(), record.Ports)
 	for _, held := range cluster.Without(record.Ports, s.hostPorts()) {
 		if joined != nil || slices.ContainsFunc(others, func(p cluster.PortMapping) bool { return p.Host == held.Host }) {
-			reason := fmt.Sprintf("is of an earlier release and holds port %d", held.Host)
-			s.Clear()
-			return reason, s.user.ConfirmLoss(fmt.Sprintf(consequence+" Continue?", s.Config.Name, reason))
+			return s.recreate(fmt.Sprintf("is of an earlier release and holds port %d", held.Host))
 		}
 	}
 	return "", nil

@@ -4,6 +4,8 @@ package up
 import (
 	"context"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/composebridge"
 	"github.com/paws360/pawskind/internal/host/cluster"
@@ -26,12 +28,15 @@ type Start struct {
 	env  *v1alpha1.PawsEnvironment
 
 	engine  *engine.Engine
-	cluster *cluster.Cluster
+	cluster *cluster.Owned
 	data    datadir.Place
+	grant   consent.Grant
 	// nodes are those of an existing cluster, and state is theirs before the start.
 	nodes  []cluster.Node
 	state  string
 	client *kube.Client
+	// record is how the cluster was created: an existing one, or the one that this start creates.
+	record *cluster.Record
 	// outdated is why an existing cluster has to be created again.
 	outdated string
 	// nodePorts are the host ports that the node of an earlier release publishes itself.
@@ -82,13 +87,16 @@ func (s *Start) run(ctx context.Context) (Result, error) {
 // isNew reports whether there was no cluster before this start.
 func (s *Start) isNew() bool { return s.state == cluster.Absent }
 
-func (s *Start) exists() bool { return !s.isNew() }
-
 // found reports whether a running cluster exists.
 func (s *Start) found() bool { return s.state == cluster.Running }
 
 // stopped reports whether a cluster exists whose nodes do not run, or not all.
 func (s *Start) stopped() bool { return s.state != cluster.Running && s.state != cluster.Absent }
+
+// keepsRunning reports whether a running cluster is used, and restarts whether a stopped one is.
+func (s *Start) keepsRunning() bool { return s.found() && s.continues() }
+
+func (s *Start) restarts() bool { return s.stopped() && s.continues() }
 
 // replaces reports whether an existing cluster is created again.
 func (s *Start) replaces() bool { return s.outdated != "" }

@@ -21,27 +21,31 @@ type step struct {
 func steps() []step {
 	return []step{
 		{name: "preflight", run: (*Start).checkHost},
-		{when: (*Start).isNew, run: (*Start).askConsent},
 		{run: (*Start).openData},
+		{run: (*Start).checkUnfinished},
+
+		// An existing cluster is started and updated. Otherwise there is a new one.
+		{when: (*Start).continues, run: (*Start).checkPlace},
+		{name: "cluster found", when: (*Start).keepsRunning, run: (*Start).resume},
+		{name: "cluster started", when: (*Start).restarts, run: (*Start).resume},
+		{run: (*Start).askConsent},
 		{run: (*Start).ensureSecrets},
 		{run: (*Start).createFolders},
 		{run: (*Start).keepPorts},
-		{when: (*Start).creates, run: (*Start).warnOfBuilds},
-
-		// An existing cluster is started and updated. Otherwise there is a new one.
-		{name: "cluster found", when: (*Start).found, run: (*Start).resume},
-		{name: "cluster started", when: (*Start).stopped, run: (*Start).resume},
-		{when: (*Start).exists, run: (*Start).askConsent},
+		{when: (*Start).isNew, run: (*Start).warnOfBuilds},
+		{when: (*Start).continues, run: (*Start).compare},
 		{run: (*Start).createSources},
 		{when: (*Start).creates, run: (*Start).checkShape},
 		{name: "images", run: (*Start).ensureImages, meanwhile: []step{
 			{name: "node image", when: (*Start).creates, run: (*Start).ensureNodeImage},
 		}},
+		{when: (*Start).continues, run: (*Start).holdVolumes},
 		{name: "images in the cluster", when: (*Start).continues, run: (*Start).loadImages},
 		{name: "operator applied", when: (*Start).continues, run: (*Start).updateOperator},
 		{name: "images in the node image", when: (*Start).bakes, run: (*Start).bakeImages},
 		{when: (*Start).creates, run: (*Start).placeData},
 		{when: (*Start).replaces, run: (*Start).deleteOldCluster},
+		{when: (*Start).creates, run: (*Start).reserveNames},
 		{name: "cluster created", when: (*Start).creates, run: (*Start).createCluster, undo: (*Start).deleteNewCluster,
 			meanwhile: []step{
 				{name: "Kubernetes API", run: (*Start).awaitAPI},
@@ -62,6 +66,7 @@ func steps() []step {
 		{name: "environment applied", run: (*Start).applyEnvironment, meanwhile: []step{{run: (*Start).publishPorts}}},
 		{run: (*Start).undoFaults},
 		{name: "everything healthy", when: (*Start).waits, run: (*Start).awaitHealthy},
+		{when: (*Start).hasStaged, run: (*Start).dropStaged},
 		{when: (*Start).rotates, run: (*Start).finishRotation},
 		{when: (*Start).waits, run: (*Start).saveCA},
 		{name: "host ports", when: (*Start).waits, run: (*Start).checkPorts, final: true},

@@ -23,6 +23,8 @@ type Options struct {
 	With []string
 	// DatabasesOnly decides whether the other services stay in Docker Compose. If it is nil, that stays as it is.
 	DatabasesOnly *bool
+	// Continues is the operation that this start is a part of.
+	Continues project.Operation
 }
 
 // User answers the questions of a start, and sees its result.

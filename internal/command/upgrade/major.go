@@ -45,11 +45,8 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 	if err := m.rehearse(ctx); err != nil || onlyRehearse {
 		return err
 	}
-	client, err := m.Client(ctx)
-	if err == nil { // not when the cluster is gone, and the way back has to start it without a question
-		err = m.AskConsent(ctx, m.user.ConfirmLoss, m.Existing(ctx, client))
-	}
-	if err != nil {
+	// Not when the cluster is gone, and the way back has to start it without a question.
+	if _, err := m.AskConsent(ctx, m.user.ConfirmLoss); err != nil {
 		return err
 	}
 	question := "The stack stops, and starts with PostgreSQL %s and the same data. Continue?"
@@ -57,10 +54,8 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 		return err
 	}
 	saved := fmt.Sprintf("postgres-%s-%s", m.from, time.Now().Format("2006-01-02-150405"))
-	m.user.Note("If this is interrupted: set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
-		m.from, project.File, saved)
 	options := up.Again(ctx, m.Workspace)
-	err = m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.to) })
+	err := m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.from, m.to) })
 	if err == nil {
 		err = tryVersion(ctx, m.Workspace, m.to, func() error { return m.arrive(ctx, saved) })
 	}
@@ -107,7 +102,7 @@ func (m major) rehearse(ctx context.Context) error {
 // arrive starts the new version and restores the data. Apps may need it to become healthy, so only the databases have
 // to be ready for that.
 func (m major) arrive(ctx context.Context, saved string) error {
-	if err := up.Up(ctx, m.Workspace, m.user, up.Options{}); err != nil {
+	if err := up.Up(ctx, m.Workspace, m.user, up.Options{Continues: project.Upgrade}); err != nil {
 		return err
 	}
 	client, env, err := m.OwnEnvironment(ctx)

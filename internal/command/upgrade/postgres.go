@@ -64,7 +64,7 @@ func (u Upgrader) Postgres(ctx context.Context, wanted string) (r Result, err er
 	if err := checkNewest(r.To, wanted); err != nil || r.To == r.From {
 		return r, err
 	}
-	_, nodes, err := u.Cluster(ctx)
+	_, nodes, err := u.OwnCluster(ctx)
 	if err != nil {
 		return r, err
 	}

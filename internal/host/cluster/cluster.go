@@ -7,10 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"syscall"
-	"time"
 
-	"golang.org/x/sync/errgroup"
 	kind "sigs.k8s.io/kind/pkg/cluster"
 	"sigs.k8s.io/kind/pkg/log"
 
@@ -60,10 +57,13 @@ const (
 	Mixed = "mixed"
 )
 
+// kindLabel has the name of a node's cluster.
+const kindLabel = "io.x-k8s.kind.cluster"
+
 // Nodes returns the cluster's containers, the control plane first.
 func (c *Cluster) Nodes(ctx context.Context) ([]Node, error) {
 	out, err := c.engine.Output(ctx, "ps", "--all", "--no-trunc",
-		"--filter", "label=io.x-k8s.kind.cluster="+c.Name, "--format", "{{.Names}}\t{{.State}}")
+		"--filter", "label="+kindLabel+"="+c.Name, "--format", "{{.Names}}\t{{.State}}")
 	if err != nil {
 		return nil, fmt.Errorf("list the nodes of cluster %s: %w", c.Name, err)
 	}
@@ -127,66 +127,6 @@ func StateOf(nodes []Node) string {
 	return Absent
 }
 
-// Create creates the cluster and returns when its nodes have joined. They may not be ready yet. If
-// the context ends first, the nodes stay, and the next run continues with them.
-func (c *Cluster) Create(ctx context.Context, config Config) error {
-	kubeconfig, remove, err := scratchConfig()
-	if err != nil {
-		return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(err)
-	}
-	unlock, _ := lockNetwork(syscall.LOCK_SH) // a cluster can be created without
-	defer unlock()
-	_ = c.engine.Remove(ctx, c.holder()) // left by an interrupted start
-	config.stores = c.imageStores(ctx, config.Nodes, config.Image)
-	c.hold(ctx, config)
-	done := make(chan error, 1)
-	go func() {
-		defer remove()
-		done <- c.kind.Create(c.Name,
-			kind.CreateWithKubeconfigPath(kubeconfig),
-			kind.CreateWithV1Alpha4Config(config.Kind()),
-			kind.CreateWithRetain(true),
-			kind.CreateWithDisplayUsage(false),
-			kind.CreateWithDisplaySalutation(false))
-	}()
-	select {
-	case err := <-done:
-		if err != nil {
-			return problem.New(problem.ClusterNotCreated, "cluster %s cannot be created", c.Name).Because(withCause(err))
-		}
-		for i := range config.Nodes {
-			c.liftTaskLimit(ctx, nodeName(c.Name, i))
-		}
-		if err := c.Export(); err != nil {
-			return problem.New(problem.APIUnreachable, "the context of %s cannot be written", c.Name).Because(err)
-		}
-		return nil
-	case <-ctx.Done():
-		c.awaitNodes(context.WithoutCancel(ctx), done, len(config.Kind().Nodes))
-		return ctx.Err()
-	}
-}
-
-// awaitNodes waits up to five seconds until the engine has created all nodes, so that the next run
-// does not find only some of them.
-func (c *Cluster) awaitNodes(ctx context.Context, done <-chan error, want int) {
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
-	for {
-		nodes, err := c.Nodes(ctx)
-		if err != nil || len(nodes) == want && StateOf(nodes) == Running {
-			return
-		}
-		select {
-		case <-done: //nolint:errcheck // no more nodes are created, with or without an error
-			return
-		case <-ctx.Done():
-			return
-		case <-time.After(200 * time.Millisecond):
-		}
-	}
-}
-
 // Start starts stopped nodes and resumes paused ones, the control plane first.
 func (c *Cluster) Start(ctx context.Context, nodes []Node) error {
 	for _, n := range nodes {
@@ -240,83 +180,12 @@ func (c *Cluster) pause(ctx context.Context, node string) (err error) {
 	return err
 }
 
-// Kill stops a node without a shutdown, like a power failure.
-func (c *Cluster) Kill(ctx context.Context, node string) error {
-	c.release(ctx, node)
-	if err := c.engine.Run(ctx, "kill", node); err != nil {
-		return fmt.Errorf("stop node %s: %w", node, err)
-	}
-	return nil
-}
-
 // Bootstrapped reports whether kubeadm has configured the control plane node. Otherwise the kubelet
 // will never start an API server.
 func (c *Cluster) Bootstrapped(ctx context.Context) (bool, error) {
 	out, err := c.engine.Output(ctx, "exec", ControlPlane(c.Name), "sh", "-c",
 		"test -s /etc/kubernetes/manifests/kube-apiserver.yaml -a -s /var/lib/kubelet/config.yaml && echo yes || echo no")
 	return strings.TrimSpace(string(out)) == "yes", err
-}
-
-// Stop stops all nodes without deleting them.
-func (c *Cluster) Stop(ctx context.Context, nodes []Node) error {
-	var group errgroup.Group
-	for _, n := range nodes {
-		if n.State == "exited" || n.State == "created" {
-			continue
-		}
-		group.Go(func() error {
-			if n.State == Paused {
-				if err := c.engine.Run(ctx, "unpause", n.Name); err != nil {
-					return err
-				}
-			}
-			c.thaw(ctx, n.Name)
-			c.quiesce(ctx, n.Name)
-			c.release(ctx, n.Name)
-			// The databases have stopped already, so a short timeout is safe.
-			return c.engine.Run(ctx, "stop", "--time", "1", n.Name)
-		})
-	}
-	if err := group.Wait(); err != nil {
-		return fmt.Errorf("stop cluster %s: %w", c.Name, err)
-	}
-	return nil
-}
-
-//go:embed quiesce.sh
-var quiesceScript string
-
-// quiesce shuts down the databases on a node. If it fails, the node is stopped anyway.
-func (c *Cluster) quiesce(ctx context.Context, node string) {
-	_ = c.engine.Run(ctx, "exec", node, "bash", "-c", quiesceScript)
-}
-
-//go:embed thaw.sh
-var thawScript string
-
-// thaw resumes processes that a fault has frozen. It is best effort.
-func (c *Cluster) thaw(ctx context.Context, node string) {
-	_ = c.engine.Run(ctx, "exec", node, "bash", "-c", thawScript)
-}
-
-// release ends a node's container runtime and resumes all processes, because a node with frozen ones may not stop.
-func (c *Cluster) release(ctx context.Context, node string) {
-	_ = c.engine.Run(ctx, "exec", node, "bash", "-c", thawScript, "bash", "last")
-}
-
-// Delete removes the cluster's containers, their volumes and the kubeconfig context.
-func (c *Cluster) Delete(ctx context.Context) error {
-	nodes, _ := c.Nodes(ctx) // if the engine fails here, kind.Delete reports it
-	for _, n := range nodes {
-		if n.State == Running {
-			c.release(ctx, n.Name)
-		}
-	}
-	if err := errors.Join(c.Unpublish(ctx), c.kind.Delete(c.Name, "")); err != nil {
-		return problem.New(problem.ClusterNotDeleted, "cluster %s cannot be deleted", c.Name).Because(err)
-	}
-	_ = c.engine.Remove(ctx, c.holder()) // clusters of earlier releases have none
-	return nil
 }
 
 //go:embed guard.sh

@@ -7,6 +7,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 	"sigs.k8s.io/yaml"
@@ -18,7 +20,7 @@ var update = flag.Bool("update", false, "update the golden files")
 
 func example() Config {
 	return Config{
-		Name: "pawskind", Nodes: 3, Image: "kindest/node:v1", Bind: "127.0.0.1",
+		Name: "pawskind", Nodes: 3, Image: "kindest/node:v1", Bind: "127.0.0.1", checkout: "abc",
 		DataDir:           "/home/me/project/.local/data/pawskind",
 		KubeadmPatches:    []string{"kind: KubeletConfiguration\nfailCgroupV1: false\n"},
 		ContainerdPatches: []string{"[plugins.\"io.containerd.grpc.v1.cri\"]\n  restrict_oom_score_adj = true\n"},
@@ -41,7 +43,7 @@ func TestDifferences(t *testing.T) {
 	c := example()
 	require.Empty(t, c.Record().Differences(c))
 	r := c.Record()
-	c.Nodes, c.Bind, c.AuditPolicy = 1, "0.0.0.0", "/home/me/policy.yaml"
+	c.Nodes, c.Bind, c.AuditPolicy = 1, "0.0.0.0", typed(t, consent.File, "/srv/policy.yaml")
 	require.Len(t, r.Differences(c), 2, "the address changes without a new cluster")
 	r.Ports = []PortMapping{{Host: 3000, Node: NodePort(3000)}}
 	require.Equal(t, []string{
@@ -53,13 +55,13 @@ func TestDifferences(t *testing.T) {
 
 func TestKind_AuditLogIsOptional(t *testing.T) {
 	c := example()
-	c.AuditPolicy = "/home/me/policy.yaml"
+	c.AuditPolicy = typed(t, consent.File, "/srv/policy.yaml")
 	k := c.Kind()
 	require.Contains(t, k.KubeadmConfigPatches[len(k.KubeadmConfigPatches)-1], AuditLog)
 	require.Contains(
 		t,
 		k.Nodes[0].ExtraMounts,
-		v1alpha4.Mount{HostPath: "/home/me/policy.yaml", ContainerPath: "/etc/kubernetes/audit/policy.yaml", Readonly: true},
+		v1alpha4.Mount{HostPath: "/srv/policy.yaml", ContainerPath: "/etc/kubernetes/audit/policy.yaml", Readonly: true},
 	)
 	require.Len(t, k.Nodes[1].ExtraMounts, len(c.dataMounts()), "the API server runs on the first node")
 }
@@ -150,7 +152,7 @@ func TestPublishing_Arguments(t *testing.T) {
 	p := Publishing{Image: "toolbox", Bind: "::1", Address: "10.0.0.2", Ports: []PortMapping{
 		{Host: 5433, Node: NodePortPostgres}, {Host: 53, Node: NodePort(53), UDP: true},
 	}}
-	arguments := p.arguments("shop")
+	arguments := p.arguments("shop", "--label=a")
 	require.Equal(t, []string{
 		"--publish=[::1]:5433:30432", "--publish=[::1]:53:30553/udp", "toolbox", "forward",
 		"30432=shop-control-plane:30432,10.0.0.2:30432", "30553/udp=shop-control-plane:30553,10.0.0.2:30553",
@@ -163,4 +165,23 @@ func TestRemoveNetwork_LeavesItToAClusterThatIsBeingCreated(t *testing.T) {
 	require.NoError(t, err)
 	defer unlock()
 	require.NotPanics(t, func() { RemoveNetwork(t.Context(), nil) }, "the engine is not asked")
+}
+
+func typed(t *testing.T, kind consent.Kind, path string) consent.Path {
+	allowed, err := consent.Typed(path).Path(kind, path)
+	require.NoError(t, err)
+	return allowed
+}
+
+func TestKind_MountsReadOnlyFoldersReadOnly(t *testing.T) {
+	c := Config{Nodes: 1, Shares: []Share{
+		{typed(t, consent.ReadOnlyFolder, "/srv/read"), "/a"}, {typed(t, consent.Folder, "/srv/write"), "/b"},
+	}}
+	require.Subset(t, c.Kind().Nodes[0].ExtraMounts, []v1alpha4.Mount{
+		{HostPath: "/srv/read", ContainerPath: "/a", Readonly: true}, {HostPath: "/srv/write", ContainerPath: "/b"},
+	})
+	_, lacks := c.Record().Unmounted([]Mount{{"/srv/read", "/a", true}, {"/srv/write", "/b", true}})
+	require.False(t, lacks)
+	_, lacks = c.Record().Unmounted([]Mount{{"/srv/read", "/a", false}})
+	require.True(t, lacks)
 }

@@ -3,6 +3,8 @@ package cluster
 
 import (
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
+
+	"github.com/paws360/pawskind/internal/host/consent"
 )
 
 // DataPath is the folder in each node with the volumes of all environments.
@@ -14,7 +16,17 @@ const MountsPath = "/var/local/pawskind-mounts"
 // Mount makes a folder of the developer's machine visible in the nodes.
 type Mount struct {
 	Host, Node string
+	ReadOnly   bool `json:",omitempty"`
 }
+
+// Share is a folder of the developer's machine that a new cluster mounts, with the mode that the user has agreed to.
+type Share struct {
+	Host consent.Path
+	Node string
+}
+
+// Mount returns the mount of the folder.
+func (s Share) Mount() Mount { return Mount{s.Host.String(), s.Node, !s.Host.Writable()} }
 
 // AuditLog is the path in the node of the API server's audit log.
 const AuditLog = "/var/log/kubernetes/audit.log"
@@ -50,14 +62,16 @@ type Config struct {
 	DataDir string
 	// DataVolume is the engine's volume that has the data instead, if it has a name.
 	DataVolume Volume
-	// Mounts are further folders of the host.
-	Mounts []Mount
+	// Shares are further folders of the host.
+	Shares []Share
 	// Bind is the host address of the published ports.
 	Bind string
 	// AuditPolicy is a host file with the API server's audit policy. If empty, there is no audit log.
-	AuditPolicy string
+	AuditPolicy consent.Path
 	// KubeadmPatches and ContainerdPatches are settings that this host needs.
 	KubeadmPatches, ContainerdPatches []string
+	// checkout is the ID of the checkout that owns the cluster.
+	checkout string
 	// stores are the host folders with the images of the nodes. One that is "" or missing is not mounted.
 	stores []string
 }
@@ -133,7 +147,7 @@ func (c Config) Kind() *v1alpha4.Cluster {
 	if c.Nodes > 1 {
 		k.KubeadmConfigPatches = append(k.KubeadmConfigPatches, untaintedPatch)
 	}
-	if c.AuditPolicy != "" {
+	if c.audits() {
 		k.KubeadmConfigPatches = append(k.KubeadmConfigPatches, auditPatch)
 	}
 	for i := range c.Nodes {
@@ -141,18 +155,19 @@ func (c Config) Kind() *v1alpha4.Cluster {
 			Role: v1alpha4.WorkerRole, Image: c.Image,
 			ExtraMounts: c.dataMounts(),
 		}
-		for _, m := range c.Mounts {
-			node.ExtraMounts = append(node.ExtraMounts, v1alpha4.Mount{HostPath: m.Host, ContainerPath: m.Node})
+		for _, m := range c.Mounts() {
+			mount := v1alpha4.Mount{HostPath: m.Host, ContainerPath: m.Node, Readonly: m.ReadOnly}
+			node.ExtraMounts = append(node.ExtraMounts, mount)
 		}
 		if i < len(c.stores) && c.stores[i] != "" {
 			node.ExtraMounts = append(node.ExtraMounts, v1alpha4.Mount{HostPath: c.stores[i], ContainerPath: storePath})
 		}
 		if i == 0 {
 			node.Role = v1alpha4.ControlPlaneRole
-			if c.AuditPolicy != "" {
+			if c.audits() {
 				node.ExtraMounts = append(
 					node.ExtraMounts,
-					v1alpha4.Mount{HostPath: c.AuditPolicy, ContainerPath: auditPolicyPath, Readonly: true},
+					v1alpha4.Mount{HostPath: c.AuditPolicy.String(), ContainerPath: auditPolicyPath, Readonly: true},
 				)
 			}
 		}
@@ -160,6 +175,16 @@ func (c Config) Kind() *v1alpha4.Cluster {
 	}
 	return k
 }
+
+// Mounts returns the mounts of the shares.
+func (c Config) Mounts() (list []Mount) {
+	for _, s := range c.Shares {
+		list = append(list, s.Mount())
+	}
+	return list
+}
+
+func (c Config) audits() bool { return c.AuditPolicy != consent.Path{} }
 
 // ControlPlane returns the name of a cluster's control plane node.
 func ControlPlane(name string) string { return name + "-control-plane" }

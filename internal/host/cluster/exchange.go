@@ -18,9 +18,9 @@ var exchangeScript string
 // Exchange kills all containers that use the volumes of a namespace, calls swap, and lets them start on the folders
 // that are there then. All others run on. If swap fails, they continue on the old ones. An interruption does not stop
 // it.
-func (c *Cluster) Exchange(ctx context.Context, namespace string, swap func() error) error {
+func (o *Owned) Exchange(ctx context.Context, namespace string, swap func() error) error {
 	ctx = context.WithoutCancel(ctx)
-	nodes, err := c.Nodes(ctx)
+	nodes, err := o.Nodes(ctx)
 	if err != nil {
 		return err
 	}
@@ -29,7 +29,7 @@ func (c *Cluster) Exchange(ctx context.Context, namespace string, swap func() er
 		for _, n := range nodes {
 			group.Go(func() error {
 				// A file, because the script also runs by a timer.
-				return c.engine.Exec(ctx, engine.Process{Target: engine.Container(n.Name), In: strings.NewReader(exchangeScript)},
+				return o.engine.Exec(ctx, engine.Process{Target: engine.Container(n.Name), In: strings.NewReader(exchangeScript)},
 					"bash", "-c", `cat >"$0" && exec bash "$0" "$@"`, "/run/pawskind-exchange.sh", step, DataPath, namespace)
 			})
 		}

@@ -2,12 +2,15 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/host/project"
 
 	"github.com/paws360/pawskind/internal/host/engine"
 )
@@ -24,10 +27,10 @@ const (
 
 // imageStores returns, for each node of a new cluster, the folder of a volume that outlives the node, so that the
 // images of apps are not loaded again after 'down' and 'up'. A folder is "" if the engine cannot mount it.
-func (c *Cluster) imageStores(ctx context.Context, nodes int, image string) []string {
+func (o *Owned) imageStores(ctx context.Context, nodes int, image string) []string {
 	folders := make([]string, nodes)
 	for i := range folders {
-		if folder, err := c.imageStore(ctx, nodeName(c.Name, i), image); err == nil {
+		if folder, err := o.imageStore(ctx, nodeName(o.Name, i), image); err == nil {
 			folders[i] = folder
 		}
 	}
@@ -46,35 +49,39 @@ func nodeName(cluster string, i int) string {
 	}
 }
 
-func (c *Cluster) imageStore(ctx context.Context, node, image string) (string, error) {
+func (o *Owned) imageStore(ctx context.Context, node, image string) (string, error) {
 	volume := storePrefix + node
-	inspect := []string{"volume", "inspect", "--format", `{{.Mountpoint}} {{index .Labels "` + storeLabel + `"}}`, volume}
-	if out, err := c.engine.Output(ctx, inspect...); err == nil {
-		folder, made, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+	inspect := []string{"volume", "inspect", "--format", `{{index .Labels "` + storeLabel + `"}} {{.Mountpoint}}`, volume}
+	if out, err := o.engine.Output(ctx, inspect...); err == nil {
+		if own, err := o.ownStores(ctx); err != nil || !slices.Contains(own, volume) {
+			return "", errors.Join(err, fmt.Errorf("the volume %s belongs to another project", volume))
+		}
+		made, folder, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
 		if made == image {
 			return folder, nil
 		}
 		// Another node image has other layers, to which the store refers.
-		if err := c.engine.Run(ctx, "volume", "rm", volume); err != nil {
+		if err := o.engine.Run(ctx, "volume", "rm", volume); err != nil {
 			return "", err
 		}
 	}
-	err := c.engine.Run(ctx, "volume", "create", "--label", storeLabel+"="+image, "--label", ownerLabel(), volume)
+	err := o.engine.Run(ctx, "volume", "create", "--label", storeLabel+"="+image, "--label", ownerLabel(), o.Label(),
+		volume)
 	if err != nil {
 		return "", err
 	}
-	out, err := c.engine.Output(ctx, inspect...)
+	out, err := o.engine.Output(ctx, inspect...)
 	if err == nil {
-		folder, _, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+		_, folder, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
 		// The engine fills a new volume from the image. kind can only mount a folder, and where the engine runs in a
 		// virtual machine, the volume's folder may not be that of the same name.
-		err = c.engine.Run(ctx, "run", "--rm", "--network", "none", "--entrypoint", "test",
+		err = o.engine.Run(ctx, "run", "--rm", "--network", "none", "--entrypoint", "test",
 			"--volume", volume+":"+storePath, "--volume", folder+":/store", image, "-d", "/store/io.containerd.metadata.v1.bolt")
 		if err == nil {
 			return folder, nil
 		}
 	}
-	_ = c.engine.Run(context.WithoutCancel(ctx), "volume", "rm", volume)
+	_ = o.engine.Run(context.WithoutCancel(ctx), "volume", "rm", volume)
 	return "", err
 }
 
@@ -88,14 +95,32 @@ func stores(ctx context.Context, e *engine.Engine) ([]string, error) {
 	return strings.Fields(string(out)), err
 }
 
-// DeleteStores deletes the volumes with the images of deleted nodes: those of one cluster, or all of this user if the
-// name is "". One that a node uses stays.
-func DeleteStores(ctx context.Context, e *engine.Engine, name string) {
-	volumes, _ := stores(ctx, e)
-	for _, volume := range volumes {
-		if name == "" || isStoreOf(volume, name) {
-			_ = e.Run(ctx, "volume", "rm", volume)
+// ownStores returns the volumes with the images of the cluster's nodes.
+func (o *Owned) ownStores(ctx context.Context) ([]string, error) {
+	volumes, err := stores(ctx, o.engine)
+	return slices.DeleteFunc(volumes, func(volume string) bool {
+		if !isStoreOf(volume, o.Name) {
+			return true
 		}
+		id, err := o.engine.Output(ctx, "volume", "inspect", "--format",
+			`{{with index .Labels "`+project.CheckoutLabel+`"}}{{.}}{{end}}`, volume)
+		return err != nil || !o.covers(strings.TrimSpace(string(id)))
+	}), err
+}
+
+// DeleteStores deletes the volumes with the images of the cluster's nodes, unless they are in use.
+func (o *Owned) DeleteStores(ctx context.Context) {
+	volumes, _ := o.ownStores(ctx) // they only take disk space
+	for _, volume := range volumes {
+		_ = o.engine.Run(ctx, "volume", "rm", volume)
+	}
+}
+
+// DeleteAllStores deletes those of all clusters of this user.
+func DeleteAllStores(ctx context.Context, e *engine.Engine) {
+	volumes, _ := stores(ctx, e) // they only take disk space
+	for _, volume := range volumes {
+		_ = e.Run(ctx, "volume", "rm", volume)
 	}
 }
 

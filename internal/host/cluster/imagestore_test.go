@@ -17,10 +17,10 @@ func TestIsStoreOf(t *testing.T) {
 
 func TestConfig_MountsTheImagesOfEachNode(t *testing.T) {
 	k := Config{Nodes: 3, stores: []string{"/a", ""}}.Kind()
-	require.Equal(t, "/a", k.Nodes[0].ExtraMounts[2].HostPath)
-	require.Equal(t, "/var/lib/containerd", k.Nodes[0].ExtraMounts[2].ContainerPath)
-	require.Len(t, k.Nodes[1].ExtraMounts, 2)
-	require.Len(t, k.Nodes[2].ExtraMounts, 2)
+	require.Equal(t, "/a", k.Nodes[0].ExtraMounts[3].HostPath)
+	require.Equal(t, "/var/lib/containerd", k.Nodes[0].ExtraMounts[3].ContainerPath)
+	require.Len(t, k.Nodes[1].ExtraMounts, 3)
+	require.Len(t, k.Nodes[2].ExtraMounts, 3)
 }
 
 func TestUnused_KeepsVolumesOfExistingAndNewNodes(t *testing.T) {

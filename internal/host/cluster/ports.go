@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -36,6 +35,8 @@ func Without(wanted, published []PortMapping) []PortMapping {
 // Publisher returns the name of the container that publishes a cluster's ports. The ports of a container cannot change,
 // and this one is replaced in a second.
 func Publisher(cluster string) string { return cluster + "-host-ports" }
+
+func (c *Cluster) publisher() Companion { return Companion{Publisher(c.Name), LabelMark(portsLabel)} }
 
 // portsLabel of that container has its Publishing.
 const portsLabel = "pawskind.ports"
@@ -63,19 +64,19 @@ func (c *Cluster) publishing(ctx context.Context, condition string) (p Publishin
 }
 
 // Republish publishes the ports of the last start again, after the nodes were stopped.
-func (c *Cluster) Republish(ctx context.Context) error {
-	if p := c.publishing(ctx, "true"); len(p.Ports) > 0 {
-		return c.Publish(ctx, p)
+func (o *Owned) Republish(ctx context.Context) error {
+	if p := o.publishing(ctx, "true"); len(p.Ports) > 0 {
+		return o.Publish(ctx, p)
 	}
 	return nil
 }
 
 // StopPublishing frees the ports on the host until Publish or Republish.
-func (c *Cluster) StopPublishing(ctx context.Context) error {
-	if len(c.Published(ctx).Ports) == 0 {
-		return nil
+func (o *Owned) StopPublishing(ctx context.Context) error {
+	if _, own, err := o.find(ctx, o.publisher()); err != nil || !own || len(o.Published(ctx).Ports) == 0 {
+		return err
 	}
-	return c.engine.Run(ctx, "stop", "--time", "1", Publisher(c.Name))
+	return o.engine.Run(ctx, "stop", "--time", "1", Publisher(o.Name))
 }
 
 // NodeNeeds reports whether the control plane publishes a host port itself, and so cannot start without it.
@@ -85,34 +86,34 @@ func (c *Cluster) NodeNeeds(ctx context.Context, port int) bool {
 }
 
 // Publish publishes these ports, and no others. Open connections end if that changes anything.
-func (c *Cluster) Publish(ctx context.Context, p Publishing) error {
-	if c.engine.Kind == "podman" {
-		out, err := c.engine.Output(ctx, "inspect", "--format", "{{.NetworkSettings.Networks.kind.IPAddress}}",
-			ControlPlane(c.Name))
+func (o *Owned) Publish(ctx context.Context, p Publishing) error {
+	if o.engine.Kind == "podman" {
+		out, err := o.engine.Output(ctx, "inspect", "--format", "{{.NetworkSettings.Networks.kind.IPAddress}}",
+			ControlPlane(o.Name))
 		if err != nil {
 			return err
 		}
 		p.Address = strings.TrimSpace(string(out))
 	}
-	if reflect.DeepEqual(p, c.Published(ctx)) {
+	if reflect.DeepEqual(p, o.Published(ctx)) {
 		return nil
 	}
-	if err := c.Unpublish(ctx); err != nil || len(p.Ports) == 0 {
+	if err := o.FreeName(ctx, o.publisher()); err != nil || len(p.Ports) == 0 {
 		return err
 	}
-	if err := c.engine.Run(ctx, p.arguments(c.Name)...); err != nil {
-		_ = c.Unpublish(context.WithoutCancel(ctx))
-		return problem.New(problem.PortInUse, "cannot publish the ports of the cluster %s", c.Name).Because(err)
+	if err := o.engine.Run(ctx, p.arguments(o.Name, o.Label())...); err != nil {
+		_ = o.Unpublish(context.WithoutCancel(ctx))
+		return problem.New(problem.PortInUse, "cannot publish the ports of the cluster %s", o.Name).Because(err)
 	}
 	return nil
 }
 
 // arguments returns those of the engine that start the publisher.
-func (p Publishing) arguments(cluster string) []string {
+func (p Publishing) arguments(cluster, owner string) []string {
 	label, _ := json.Marshal(p) // it has only texts and numbers
 	run := []string{
 		"run", "--detach", "--name=" + Publisher(cluster), "--network=" + Network, "--restart=unless-stopped",
-		"--pull=never", "--read-only", "--cap-drop=ALL", "--label=" + portsLabel + "=" + string(label),
+		"--pull=never", "--read-only", "--cap-drop=ALL", "--label=" + portsLabel + "=" + string(label), owner,
 	}
 	var targets []string
 	for _, m := range p.Ports {
@@ -133,20 +134,6 @@ func (p Publishing) arguments(cluster string) []string {
 }
 
 // Unpublish removes the publisher.
-func (c *Cluster) Unpublish(ctx context.Context) error {
-	out, err := c.engine.Output(ctx, "ps", "--all", "--quiet",
-		"--filter", "label="+portsLabel, "--filter", "name=^"+Publisher(c.Name)+"$")
-	if err != nil || len(bytes.TrimSpace(out)) == 0 {
-		return err
-	}
-	return c.engine.Remove(ctx, Publisher(c.Name))
-}
-
-// WithPublisher returns the clusters that have a publisher. It outlives nodes that another tool has deleted.
-func WithPublisher(ctx context.Context, e *engine.Engine) (names []string) {
-	out, _ := e.Output(ctx, "ps", "--all", "--filter", "label="+portsLabel, "--format", "{{.Names}}")
-	for _, container := range strings.Fields(string(out)) {
-		names = append(names, strings.TrimSuffix(container, Publisher("")))
-	}
-	return names
+func (o *Owned) Unpublish(ctx context.Context) error {
+	return o.RemoveCompanion(ctx, o.publisher())
 }

@@ -27,7 +27,7 @@ type Record struct {
 // Record returns the record of a cluster with this configuration.
 func (c Config) Record() Record {
 	return Record{
-		DataDir: c.DataDir, Nodes: c.Nodes, Bind: c.Bind, Mounts: c.Mounts, Audited: c.AuditPolicy != "",
+		DataDir: c.DataDir, Nodes: c.Nodes, Bind: c.Bind, Mounts: c.Mounts(), Audited: c.audits(),
 	}
 }
 
@@ -40,7 +40,7 @@ func (r Record) Differences(c Config) []string {
 	if r.Bind != c.Bind && len(r.Ports) > 0 {
 		list = append(list, fmt.Sprintf("it publishes ports on %s instead of %s", r.Bind, c.Bind))
 	}
-	switch wanted := c.AuditPolicy != ""; {
+	switch wanted := c.audits(); {
 	case wanted && !r.Audited:
 		list = append(list, "it has no audit log")
 	case !wanted && r.Audited:
@@ -49,14 +49,14 @@ func (r Record) Differences(c Config) []string {
 	return list
 }
 
-// Unmounted returns the first folder of the configuration that the nodes do not mount, or "".
-func (r Record) Unmounted(c Config) string {
-	for _, m := range c.Mounts {
-		if !slices.Contains(r.Mounts, m) {
-			return m.Host
+// Unmounted returns the first of the folders that the nodes do not mount, or only read-only although it is written.
+func (r Record) Unmounted(wanted []Mount) (Mount, bool) {
+	for _, m := range wanted {
+		if !slices.Contains(r.Mounts, m) && !slices.Contains(r.Mounts, Mount{Host: m.Host, Node: m.Node}) {
+			return m, true
 		}
 	}
-	return ""
+	return Mount{}, false
 }
 
 // NodePort returns the node port that the cluster publishes on the host port which would have this one in a new

@@ -162,3 +162,6 @@ func Exists(elements ...string) bool {
 	_, err := os.Stat(filepath.Join(elements...))
 	return err == nil
 }
+
+// IsOwn reports whether a path of a project stays in its folder, or leaves it only by a link of the user.
+func IsOwn(path string) bool { return checkFolder(path) == nil }

@@ -1,4 +1,5 @@
-// Package consent lists what a project wants beyond its own folder, and remembers what the user has agreed to.
+// Package consent lists what a project wants beyond its own folder, remembers what the user has agreed to, and hands
+// out the paths that may be used.
 package consent
 
 import (
@@ -27,6 +28,14 @@ const (
 	Privilege      Kind = "privilege"
 	Address        Kind = "address"
 )
+
+// MountKind returns the kind of access to a mounted folder.
+func MountKind(readOnly bool) Kind {
+	if readOnly {
+		return ReadOnlyFolder
+	}
+	return Folder
+}
 
 // Want is an access beyond the project's folder.
 type Want struct {
@@ -83,19 +92,18 @@ func List(f Facts) (list []Want) {
 		app := apps[0]
 		apps = slices.AppendSeq(apps, maps.Values(app.Uses))
 		add(Build, app.Name, app.Path)
-		if file := filepath.Join(app.Path, cmp.Or(app.Dockerfile, "Dockerfile")); app.Path != "" &&
-			!project.Within(f.Resolve(app.Path), f.Resolve(file)) {
+		if file := dockerfileOf(app); app.Path != "" && !project.Within(f.Resolve(app.Path), f.Resolve(file)) {
 			add(File, app.Name, file)
 		}
 		for _, v := range cmp.Or(app.Container, &project.Container{}).Volumes {
-			add(map[bool]Kind{false: Folder, true: ReadOnlyFolder}[v.ReadOnly], app.Name, v.Source)
+			add(MountKind(v.ReadOnly), app.Name, v.Source)
 		}
 	}
 	for _, read := range f.Stack.Reads {
 		add(File, read.Service, read.Path)
 	}
 	for _, file := range f.Files {
-		if !slices.ContainsFunc(list, func(w Want) bool { return project.Within(w.What, f.Resolve(file)) }) {
+		if !slices.ContainsFunc(list, Want{Kind: File, What: f.Resolve(file)}.isIn) {
 			add(File, "", file)
 		}
 	}
@@ -103,12 +111,20 @@ func List(f Facts) (list []Want) {
 	if ip := net.ParseIP(f.Bind); ip != nil && !ip.IsLoopback() {
 		list = append(list, Want{Kind: Address, What: f.Bind})
 	}
-	list = append(list, privileges(f.Apps)...)
+	list = append(list, Privileges(f.Apps)...)
 	slices.SortFunc(list, func(a, b Want) int { return strings.Compare(a.String(), b.String()) })
 	return slices.Compact(list)
 }
 
-func privileges(apps []v1alpha1.AppSpec) (list []Want) {
+func dockerfileOf(app project.App) string {
+	if filepath.IsAbs(app.Dockerfile) {
+		return app.Dockerfile
+	}
+	return filepath.Join(app.Path, cmp.Or(app.Dockerfile, "Dockerfile"))
+}
+
+// Privileges returns the special rights of apps.
+func Privileges(apps []v1alpha1.AppSpec) (list []Want) {
 	for _, app := range apps {
 		c := cmp.Or(app.Container, &v1alpha1.AppContainerSpec{})
 		if c.Privileged {
@@ -123,36 +139,16 @@ func privileges(apps []v1alpha1.AppSpec) (list []Want) {
 	return list
 }
 
-// Open returns the wants that are not agreed to. Which service has one does not matter: the repository chooses that.
+// Open returns the wants that are not agreed to.
 func Open(wants, agreed []Want) []Want {
-	return slices.DeleteFunc(slices.Clone(wants), func(w Want) bool {
-		return slices.ContainsFunc(agreed, func(a Want) bool {
-			return a.What == w.What && (a.Kind == w.Kind || a.Kind == Folder && w.Kind == ReadOnlyFolder)
-		})
-	})
+	return slices.DeleteFunc(slices.Clone(wants), func(w Want) bool { return slices.ContainsFunc(agreed, w.isIn) })
 }
 
-// Cluster is what an existing cluster of the project has.
-type Cluster struct {
-	// Folders are those that its nodes mount.
-	Folders []string
-	Bind    string
-	Apps    []v1alpha1.AppSpec
-	// Unasked is set if a version made it that did not ask. Its services have got all files that they named.
-	Unasked bool
-}
-
-// Has returns those of the wants that a cluster has already.
-func (c Cluster) Has(wants []Want) []Want {
-	return slices.DeleteFunc(slices.Clone(wants), func(w Want) bool {
-		switch w.Kind {
-		case Folder, ReadOnlyFolder:
-			return !c.Unasked || !slices.Contains(c.Folders, w.What)
-		case Privilege:
-			return !slices.Contains(privileges(c.Apps), w)
-		case Address:
-			return c.Bind != w.What
-		}
-		return !c.Unasked
-	})
+// isIn reports whether another want includes this one. Which service has it does not matter: the repository chooses
+// that.
+func (w Want) isIn(other Want) bool {
+	if w.Kind == File && slices.Contains([]Kind{Folder, ReadOnlyFolder, Build}, other.Kind) {
+		return project.Within(other.What, w.What)
+	}
+	return other.What == w.What && (other.Kind == w.Kind || other.Kind == Folder && w.Kind == ReadOnlyFolder)
 }

@@ -32,7 +32,7 @@ const (
 	verbDelete = "delete"
 )
 
-// journalFile has the change that is in the volume, or about to be, and not yet in the folder.
+// journalFile has the change that has begun, or is about to.
 const journalFile = ".change.json"
 
 // ErrUnfinished means that the engine failed during a change. The next command completes the change.
@@ -43,24 +43,42 @@ var changeScript string
 
 // Rename renames a folder.
 func (p Place) Rename(ctx context.Context, from, to string) error {
+	if err := p.checkOwn(from, to); err != nil {
+		return err
+	}
 	return p.apply(ctx, change{Verb: verbRename, From: p.relative(from), To: p.relative(to)})
 }
 
 // Swap exchanges two folders. An interruption leaves both complete.
 func (p Place) Swap(ctx context.Context, a, b string) error {
+	if err := p.checkOwn(a, b); err != nil {
+		return err
+	}
 	return p.apply(ctx, change{Verb: verbSwap, From: p.relative(a), To: p.relative(b)})
 }
 
-// Delete deletes a folder. The volume goes with the last cluster or snapshot.
+// Delete deletes a folder.
 func (p Place) Delete(ctx context.Context, folder string) error {
+	if err := p.checkOwn(folder); err != nil {
+		return err
+	}
 	if p.Volume == "" {
 		return Delete(ctx, p.Engine, folder)
 	}
-	ctx = context.WithoutCancel(ctx)
-	if p.hasOnly(folder) && p.Engine.Run(ctx, "volume", "rm", p.Volume) == nil {
-		return errors.Join(confined.RemoveAll(folder), confined.Remove(filepath.Join(p.Folder, markerFile)))
-	}
 	return p.apply(ctx, change{Verb: verbDelete, From: p.relative(folder)})
+}
+
+// Discard deletes the cluster's data or a snapshot because the user has asked for it. The volume goes with the last.
+func (p Place) Discard(ctx context.Context, folder string) error {
+	if err := p.checkOwn(folder); err != nil {
+		return err
+	}
+	ctx = context.WithoutCancel(ctx)
+	if p.Volume == "" || !p.hasOnly(folder) || p.Engine.Run(ctx, "volume", "rm", p.Volume) != nil {
+		return p.Delete(ctx, folder)
+	}
+	_ = confined.Remove(volumeToken(p.Volume).Register()) // there need be no entry
+	return errors.Join(confined.RemoveAll(folder), confined.Remove(filepath.Join(p.Folder, markerFile)))
 }
 
 // hasOnly reports whether there is no cluster or snapshot besides this one.
@@ -78,13 +96,6 @@ func (p Place) hasOnly(folder string) bool {
 func (p Place) apply(ctx context.Context, c change) error {
 	ctx = context.WithoutCancel(ctx)
 	c.ID = rand.Text()
-	switch {
-	case p.Volume == "" && !p.Engine.InMachine:
-		return p.applyToFolder(c)
-	case p.Volume == "": // a virtual machine caches the names of a shared folder, and misses changes by this one
-		refusal, err := p.Run(ctx, changeScript, "", c.Verb, c.From, c.To)
-		return errors.Join(err, c.refused(refusal))
-	}
 	return p.withJournal(func(journal string) error {
 		if err := p.finish(ctx, journal); err != nil {
 			return err
@@ -92,7 +103,7 @@ func (p Place) apply(ctx context.Context, c change) error {
 		if err := writeJSON(journal, c); err != nil {
 			return err
 		}
-		return p.finish(ctx, journal)
+		return p.carryOut(ctx, c, journal)
 	})
 }
 
@@ -109,7 +120,7 @@ func (p Place) withJournal(do func(journal string) error) error {
 	return do(filepath.Join(p.Folder, journalFile))
 }
 
-// finish makes the change in the journal, if there is one: in the volume, then in the folder.
+// finish makes the change in the journal, if there is one. In a folder, only a swap can have stopped halfway.
 func (p Place) finish(ctx context.Context, journal string) error {
 	var c change
 	if found, err := readJSON(journal, &c); !found || err != nil {
@@ -118,11 +129,29 @@ func (p Place) finish(ctx context.Context, journal string) error {
 	if !filepath.IsLocal(c.From) || c.To != "" && !filepath.IsLocal(c.To) {
 		return fmt.Errorf("%s names a path outside of its folder", journal)
 	}
-	refusal, err := p.Run(ctx, changeScript, c.ID, c.Verb, c.From, c.To)
-	if err != nil {
-		return fmt.Errorf("%s %s: %w; %w", c.Verb, c.From, err, ErrUnfinished)
+	if p.Volume == "" && (c.Verb != verbSwap || !confined.Exists(p.Folder, c.To+asideSuffix)) {
+		return confined.Remove(journal)
 	}
-	if err = c.refused(refusal); err == nil {
+	return p.carryOut(ctx, c, journal)
+}
+
+// carryOut makes the change of the journal: in the volume, then in the folder.
+func (p Place) carryOut(ctx context.Context, c change, journal string) error {
+	var err error
+	if p.Volume == "" {
+		c.ID = "" // nothing repeats it
+	}
+	if p.Volume != "" || p.Engine.InMachine { // a virtual machine misses the renames of this one in a shared folder
+		refusal, failed := p.Run(ctx, changeScript, c.ID, c.Verb, c.From, c.To)
+		if failed != nil && p.Volume == "" {
+			return fmt.Errorf("%s %s: %w", c.Verb, c.From, failed)
+		}
+		if failed != nil {
+			return fmt.Errorf("%s %s: %w; %w", c.Verb, c.From, failed, ErrUnfinished)
+		}
+		err = c.refused(refusal)
+	}
+	if err == nil && (p.Volume != "" || !p.Engine.InMachine) {
 		err = p.applyToFolder(c)
 	}
 	return errors.Join(err, confined.Remove(journal))
@@ -142,6 +171,9 @@ func (p Place) applyToFolder(c change) error {
 	case verbRename:
 		return confined.Rename(from, to)
 	case verbSwap:
+		if confined.Exists(to + asideSuffix) {
+			return swapByRename(from, to)
+		}
 		return Swap(from, to)
 	case verbDelete:
 		return confined.RemoveAll(from)
@@ -149,14 +181,22 @@ func (p Place) applyToFolder(c change) error {
 	return fmt.Errorf("unknown change %q", c.Verb)
 }
 
-// swapByRename exchanges two folders on systems that cannot do it in one step.
+// asideSuffix makes the name that a folder has during a swap in three steps. No snapshot can have that name.
+const asideSuffix = "~swap"
+
+// swapByRename exchanges two folders on systems that cannot do it in one step. It continues where an earlier call was
+// killed.
 func swapByRename(a, b string) error {
-	aside := b + ".swap"
-	if err := confined.Rename(a, aside); err != nil {
-		return err
+	aside := b + asideSuffix
+	if !confined.Exists(aside) {
+		if err := confined.Rename(a, aside); err != nil {
+			return err
+		}
 	}
-	if err := confined.Rename(b, a); err != nil {
-		return errors.Join(err, confined.Rename(aside, a))
+	if !confined.Exists(a) {
+		if err := confined.Rename(b, a); err != nil {
+			return errors.Join(err, confined.Rename(aside, a))
+		}
 	}
 	return confined.Rename(aside, b)
 }

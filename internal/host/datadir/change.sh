@@ -6,11 +6,13 @@ id=$1 verb=$2 from=$3 to=$4
 change() {
   case $verb in
     rename) mv --no-target-directory -- "$from" "$to" ;;
-    swap) # shared folders cannot do it in one step
-      mv --no-target-directory --exchange -- "$from" "$to" 2>/dev/null || {
-        [ -d "$to" ] && mv --no-target-directory -- "$from" "$to.swap" &&
-          mv --no-target-directory -- "$to" "$from" && mv --no-target-directory -- "$to.swap" "$to"
-      }
+    swap) # shared folders cannot do it in one step, so it continues where it was killed
+      if [ ! -e "$to~swap" ]; then
+        mv --no-target-directory --exchange -- "$from" "$to" 2>/dev/null && return
+        [ -d "$to" ] && mv --no-target-directory -- "$from" "$to~swap" || return
+      fi
+      [ -e "$from" ] || mv --no-target-directory -- "$to" "$from" || return
+      mv --no-target-directory -- "$to~swap" "$to"
       ;;
     delete) rm -rf -- "$from" ;;
     *) false ;;

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/project"
+
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
@@ -25,6 +27,8 @@ type Place struct {
 	Volume string
 	// mountpoint is the volume's folder on the engine's machine.
 	mountpoint string
+	// config is the project whose data Open has checked. Without it, nothing can be changed.
+	config *project.Config
 }
 
 // Source returns the path by which containers mount a path of the folder.
@@ -56,7 +60,10 @@ func (p Place) Run(ctx context.Context, script string, args ...string) (string, 
 
 // Mkdir creates a folder that only its owner can enter, and its parents.
 func (p Place) Mkdir(ctx context.Context, folder string) error {
-	err := confined.MkdirAll(folder, 0o700)
+	err := p.checkOwn(folder)
+	if err == nil {
+		err = confined.MkdirAll(folder, 0o700)
+	}
 	if err == nil && p.Volume != "" {
 		_, err = p.Run(ctx, `umask 077 && mkdir -p -- "$1"`, p.relative(folder))
 	}

@@ -1,9 +1,9 @@
 package datadir
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -16,7 +16,6 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/problem"
 )
 
 // markerFile is in a data folder whose data is in a volume.
@@ -51,47 +50,9 @@ func Describe(folder string) string {
 	return project.Relative(folder)
 }
 
-// Open returns the place of a project's data. It completes a change that a killed command has left.
-func Open(ctx context.Context, e *engine.Engine, folder string) (Place, error) {
-	folder = filepath.Clean(folder)
-	p, file := Place{Engine: e, Folder: folder}, filepath.Join(folder, markerFile)
-	var m marker
-	found, err := readJSON(file, &m)
-	if !found {
-		return p, nil
-	}
-	if err != nil || !volumeName.MatchString(m.Volume) {
-		return p, problem.New(problem.DataForeign, "%s was not written by pawskind", file).Because(err)
-	}
-	if m.Folder != folder {
-		if names(m.Folder, m.Volume) && !sameFolder(m.Folder, folder) {
-			return p, problem.New(problem.DataVolumeUnusable, "%s is a copy of %s, and its data belongs to the original",
-				folder, m.Folder).Do("To start with empty databases, delete %s", folder)
-		}
-		if err := writeJSON(file, marker{m.Volume, folder}); err != nil {
-			return p, problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
-		}
-	}
-	if p.mountpoint, err = mountpoint(ctx, e, m.Volume); err != nil {
-		return p, problem.OrInterrupted(ctx, problem.New(problem.DataVolumeUnusable,
-			"the data is in the volume %s, which %s does not find", m.Volume, e.Kind).Because(err).
-			Do("Switch to the engine or context that has it. If it was deleted, delete %s, too", folder))
-	}
-	p.Volume = m.Volume
-	return p, p.withJournal(func(journal string) error { return p.finish(context.WithoutCancel(ctx), journal) })
-}
-
-// names reports whether a data folder has its data in this volume.
-func names(folder, volume string) bool {
-	var m marker
-	_, err := readJSON(filepath.Join(folder, markerFile), &m)
-	return err == nil && m.Volume == volume
-}
-
-func sameFolder(a, b string) bool {
-	one, errA := os.Stat(a)
-	other, errB := os.Stat(b)
-	return errors.Join(errA, errB) == nil && os.SameFile(one, other)
+// volumeToken returns the token of a volume, which one data folder holds.
+func volumeToken(volume string) project.Token {
+	return project.Token{Name: volume, File: markerFile, Key: "volume"}
 }
 
 func mountpoint(ctx context.Context, e *engine.Engine, volume string) (string, error) {
@@ -109,13 +70,17 @@ func snapshots(folder string) []string {
 }
 
 // NewVolume moves an empty place to a new volume, whose name shows the cluster.
-func (p Place) NewVolume(ctx context.Context, cluster string) (Place, error) {
-	moved := p
-	moved.Volume = "pawskind-data-" + cluster + "-" + strings.ToLower(rand.Text()[:12])
-	if err := p.Engine.Run(ctx, "volume", "create", "--label", volumeLabel+"="+p.Folder, moved.Volume); err != nil {
+func (p Place) NewVolume(ctx context.Context) (Place, error) {
+	if err := p.checkOwn(); err != nil {
 		return p, err
 	}
-	var err error
+	moved := p
+	moved.Volume = "pawskind-data-" + p.config.Name + "-" + strings.ToLower(rand.Text()[:12])
+	err := p.Engine.Run(ctx, "volume", "create", "--label", volumeLabel+"="+p.Folder,
+		"--label", project.CheckoutLabel+"="+p.config.ID(), moved.Volume)
+	if err != nil {
+		return p, err
+	}
 	if moved.mountpoint, err = Mountable(ctx, p.Engine, ImageWithShell(ctx, p.Engine), moved.Volume); err == nil {
 		err = writeJSON(filepath.Join(p.Folder, markerFile), marker{moved.Volume, p.Folder})
 	}
@@ -123,6 +88,7 @@ func (p Place) NewVolume(ctx context.Context, cluster string) (Place, error) {
 		_ = p.Engine.Run(context.WithoutCancel(ctx), "volume", "rm", moved.Volume)
 		return p, err
 	}
+	_ = volumeToken(moved.Volume).Hold(p.Folder) // without the register, the marker tells a copy from its original
 	return moved, nil
 }
 
@@ -160,11 +126,27 @@ func FindAbandoned(ctx context.Context, e *engine.Engine) ([]Abandoned, error) {
 	var list []Abandoned
 	for line := range strings.Lines(string(out)) {
 		volume, folder, _ := strings.Cut(strings.TrimSpace(line), "\t")
-		if _, err := os.Stat(folder); !errors.Is(err, fs.ErrPermission) && !names(folder, volume) {
-			list = append(list, Abandoned{volume, folder})
+		if isHeld(volume, folder) {
+			continue
+		}
+		users, err := e.Output(ctx, "ps", "--all", "--quiet", "--filter", "volume="+volume)
+		if err == nil && len(users) == 0 {
+			list = append(list, Abandoned{volume, cmp.Or(volumeToken(volume).Registered().Folder, folder)})
 		}
 	}
 	return list, err
+}
+
+// isHeld reports whether a data folder has its data in a volume, or can have. first is the one that it was created for.
+func isHeld(volume, first string) bool {
+	folders := []string{first}
+	for _, k := range project.AllKnown() { // earlier releases have no register
+		folders = append(folders, filepath.Dir(k.Data))
+	}
+	return slices.ContainsFunc(folders, func(folder string) bool {
+		_, found := volumeToken(volume).Holder(folder)
+		return found
+	})
 }
 
 // WindowsDrive is the file system of the drives of Windows in WSL2.

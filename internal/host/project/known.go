@@ -21,6 +21,8 @@ type Known struct {
 	Data string `json:"data"`
 	// Ports are those of its last start.
 	Ports []HostPort `json:"ports"`
+	// Checkout is the ID of the folder. Earlier releases noted none.
+	Checkout string `json:"checkout,omitempty"`
 }
 
 // UserFolder returns pawskind's folder in the user's configuration, and creates it.
@@ -40,11 +42,16 @@ func (k Known) file() (string, error) {
 
 // Known returns the project's environment.
 func (c *Config) Known() Known {
-	return Known{Name: c.Name, Folder: c.Root, Data: c.ClusterData(), Ports: c.HostPorts()}
+	return Known{Name: c.Name, Folder: c.Root, Data: c.ClusterData(), Ports: c.HostPorts(), Checkout: c.ID()}
 }
 
-// Remember adds the environment to those of AllKnown.
+// Remember adds the environment to those of AllKnown, in the place of that from before a move.
 func (k Known) Remember() error {
+	for _, other := range AllKnown() {
+		if k.Checkout != "" && other.Checkout == k.Checkout && other.Name == k.Name && other.Folder != k.Folder {
+			other.Forget()
+		}
+	}
 	file, err := k.file()
 	if err != nil {
 		return err
@@ -64,8 +71,11 @@ func (k Known) Forget() {
 }
 
 // IsGone reports whether the project's folder was deleted or moved. The data can be left, because it belongs to the
-// users of containers.
+// users of containers. A folder on a disk that is not mounted is not gone.
 func (k Known) IsGone() bool {
+	if h, _ := CheckoutToken(k.Checkout).Holder(""); h.Unreachable {
+		return false
+	}
 	entries, err := os.ReadDir(k.Folder)
 	if errors.Is(err, fs.ErrNotExist) {
 		return true

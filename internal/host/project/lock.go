@@ -12,19 +12,18 @@ import (
 	"github.com/paws360/pawskind/internal/problem"
 )
 
-// Prepare creates the folder of local files. Only the user can read it, and git ignores it.
+// Prepare creates the folder of local files, with the checkout's ID. Only the user can read it, and git ignores it.
 func (c *Config) Prepare() error {
 	if err := confined.MkdirAll(c.Local(), 0o700); err != nil {
 		return problem.New(problem.FileFailed, "cannot create %s", c.Local()).Because(err)
 	}
 	ignore := filepath.Join(c.Local(), ".gitignore")
-	if _, err := os.Stat(ignore); err == nil {
-		return nil
+	if !confined.Exists(ignore) {
+		if err := confined.WriteFile(ignore, []byte("*\n"), 0o644); err != nil {
+			return problem.New(problem.FileFailed, "cannot write %s", ignore).Because(err)
+		}
 	}
-	if err := confined.WriteFile(ignore, []byte("*\n"), 0o644); err != nil {
-		return problem.New(problem.FileFailed, "cannot write %s", ignore).Because(err)
-	}
-	return nil
+	return c.keepID()
 }
 
 // Lock blocks other commands that change the project until unlock is called or the process ends.

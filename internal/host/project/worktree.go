@@ -1,13 +1,17 @@
 package project
 
 import (
+	"bytes"
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/git"
 )
 
 // Worktree is a linked git worktree.
@@ -16,6 +20,8 @@ type Worktree struct {
 	ID string
 	// First is the project's folder in the main worktree. It is empty for a bare repository.
 	First string
+	// Broken is set if git's link to the main worktree leads nowhere.
+	Broken bool
 }
 
 // findWorktree returns the linked worktree that has a project's folder, or nil.
@@ -34,16 +40,34 @@ func findWorktree(root string) *Worktree {
 		if !filepath.IsAbs(folder) {
 			folder = filepath.Join(top, folder)
 		}
-		if !confined.Exists(folder, "commondir") { // a submodule, which can be in a worktree
+		// After the main worktree was moved, the folder is missing until git worktree repair.
+		broken := !confined.Exists(folder) && filepath.Base(filepath.Dir(folder)) == "worktrees"
+		if !broken && !confined.Exists(folder, "commondir") { // a submodule, which can be in a worktree
 			continue
 		}
-		w := &Worktree{ID: filepath.Base(folder)}
-		if common := filepath.Dir(filepath.Dir(folder)); filepath.Base(common) == ".git" {
-			w.First = filepath.Join(filepath.Dir(common), strings.TrimPrefix(root, top))
+		w := &Worktree{ID: filepath.Base(folder), Broken: broken}
+		if first := mainWorktree(filepath.Dir(filepath.Dir(folder))); first != "" && !broken {
+			w.First = filepath.Join(first, strings.TrimPrefix(root, top))
 		}
 		return w
 	}
 	return nil
+}
+
+// mainWorktree returns the folder that belongs to git's own folder, or "". That of a submodule is in its settings.
+func mainWorktree(common string) string {
+	if filepath.Base(common) == ".git" {
+		return filepath.Dir(common)
+	}
+	out, err := git.Command(context.Background(), common, "config", "--file", "config", "core.worktree").Output()
+	if err != nil {
+		return ""
+	}
+	folder := strings.TrimSuffix(string(out), "\n")
+	if !filepath.IsAbs(folder) {
+		folder = filepath.Join(common, folder)
+	}
+	return folder
 }
 
 // clusterName returns the name of the worktree's cluster. A digest keeps names apart that had to be changed.
@@ -64,7 +88,7 @@ func (c *Config) nameAfterWorktree(own string) {
 	if w == nil {
 		return
 	}
-	name := w.clusterName(own)
+	name := c.freeName(w.clusterName(own))
 	if c.Name != name && (c.Named() || c.hasRunInsteadOf(name)) {
 		return
 	}
@@ -74,14 +98,46 @@ func (c *Config) nameAfterWorktree(own string) {
 	c.Name, c.Project, c.Worktree = name, own, w
 }
 
+// freeName returns the usual name of a worktree's cluster, or one with a digest if another environment had it first.
+// The worktrees cart and shop-cart have the same usual name, as have those of two clones.
+func (c *Config) freeName(usual string) string {
+	stem := strings.TrimRight(usual[:min(len(usual), 35)], "-") + "-"
+	if chosen := c.checkout().Worktree; strings.HasPrefix(chosen, stem) && clusterName.MatchString(chosen) {
+		return chosen
+	}
+	named := *c
+	named.Name, named.Worktree = usual, &Worktree{}
+	same := slices.DeleteFunc(AllKnown(), func(k Known) bool { return k.Name != usual || k.IsGone() })
+	isOwn := slices.ContainsFunc(same, func(k Known) bool { return SameFolder(k.Folder, c.Root) }) ||
+		named.HasStored() && named.CheckDataOwner() == nil && !c.checkout().Copied
+	if isOwn || len(same) == 0 {
+		return usual
+	}
+	return fmt.Sprintf("%s%.2x", stem, sha256.Sum256([]byte(Resolve(c.Root))))
+}
+
 // hasRunInsteadOf reports whether a worktree has data under the project's name, and has never started under its own.
-// Data outside of its folder can be that of the main worktree.
 func (c *Config) hasRunInsteadOf(own string) bool {
 	if confined.Exists(filepath.Dir(c.portsFile()), own+".json") { // it outlives a reset
 		return false
 	}
 	hasData := confined.Exists(c.ClusterData()) || confined.Exists(c.Snapshots(), c.Name)
-	return hasData && (Within(c.Root, c.DataDir) || confined.Exists(c.CAFile()))
+	return hasData && !c.checkout().Copied && c.CheckDataOwner() == nil &&
+		(Within(c.Root, c.DataDir) || confined.Exists(c.CAFile()))
+}
+
+// hasSecretsOfFirst reports whether a linked worktree has the passwords of the main one.
+func (c *Config) hasSecretsOfFirst() bool {
+	own, err := confined.ReadFile(c.SecretsFile())
+	if err != nil {
+		return false
+	}
+	w := findWorktree(c.Root)
+	if w == nil || w.First == "" {
+		return false
+	}
+	first, _ := confined.ReadFile((&Config{Root: w.First}).SecretsFile()) // it need not have any
+	return bytes.Equal(own, first)
 }
 
 // isNestedWorktree reports whether a folder is the top of a linked worktree inside the main one.

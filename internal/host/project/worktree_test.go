@@ -110,3 +110,54 @@ func TestLoad_GivesTheUsualPortsAfterPortsAuto(t *testing.T) {
 	require.NotEqual(t, 5432, started(t, root, map[string]string{"ports": "auto"}).Ports.Postgres)
 	require.Equal(t, 5432, started(t, root, nil).Ports.Postgres)
 }
+
+func TestLoad_KeepsWorktreesWithSimilarNamesApart(t *testing.T) {
+	_, linked := repository(t, "", "shop-cart", "cart")
+	config := os.Getenv("XDG_CONFIG_HOME")
+	_, ofClone := repository(t, "", "cart")
+	t.Setenv("XDG_CONFIG_HOME", config)
+	var names []string
+	for _, root := range append(linked, ofClone...) {
+		prepared(t, root, nil)
+		names = append(names, started(t, root, nil).Name)
+	}
+	require.Equal(t, "shop-cart", names[0])
+	require.Len(t, slices.Compact(slices.Sorted(slices.Values(names))), 3)
+	started(t, linked[0], nil).Known().Forget()
+	require.Equal(t, names[1], started(t, linked[1], nil).Name, "it stays when the other one is reset")
+}
+
+func TestLoad_KeepsTheNameOfAWorktreeWhoseMainOneIsMoved(t *testing.T) {
+	first, linked := repository(t, "", "cart")
+	require.NoError(t, os.Rename(filepath.Dir(first), filepath.Dir(first)+"-moved"))
+	c := started(t, linked[0], nil)
+	require.Equal(t, "shop-cart", c.Name)
+	require.True(t, c.Worktree.Broken)
+}
+
+func TestLoad_GivesAWorktreeWithACopiedLocalFolderItsOwnName(t *testing.T) {
+	for _, config := range []string{"", "dataDir: " + t.TempDir() + "\n"} {
+		for _, hasID := range []bool{false, true} {
+			first, linked := repository(t, config, "cart")
+			c, err := Load(first, nil, nil)
+			require.NoError(t, err)
+			withData(t, c, hasID)
+			copyFolder(t, c.Local(), linked[0])
+			for range 2 { // the first command gives it an ID
+				require.Equal(t, "shop-cart", prepared(t, linked[0], nil).Name)
+			}
+		}
+	}
+}
+
+func TestLoad_FindsTheMainWorktreeOfASubmodule(t *testing.T) {
+	first, _ := repository(t, "")
+	top := Resolve(t.TempDir())
+	const script = `git init -q super && cd super && git -c protocol.file.allow=always submodule -q add "$0" shop &&
+		git -C shop worktree add -q --detach ../../cart`
+	add := exec.Command("sh", "-c", script, filepath.Dir(first))
+	add.Dir = top
+	out, err := add.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	require.Equal(t, top+"/super/shop/app", started(t, top+"/cart/app", nil).Worktree.First)
+}

@@ -48,7 +48,7 @@ func addContainer(spec *v1alpha1.AppSpec, a project.App, stack project.Stack, ro
 		Restart: v1alpha1.RestartPolicy(c.Restart), HealthCheck: healthCheck(c.HealthCheck), Hostname: c.Hostname,
 		TTY: c.TTY, Stdin: c.Stdin, StopSeconds: c.StopSeconds, Init: c.Init, Sysctls: c.Sysctls, Started: c.Started,
 		Probes: a.Readiness+a.Startup+a.Liveness != "",
-		Mounts: append(appMounts(a, root), covers(c.Volumes, root, stack.Private)...),
+		Mounts: allMounts(a, stack, root),
 	}
 	for _, p := range c.Ports {
 		port := v1alpha1.AppPortSpec{Port: int32(p.Port), UDP: p.UDP}

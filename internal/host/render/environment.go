@@ -64,7 +64,10 @@ func Environment(c *project.Config, data string) (*v1alpha1.PawsEnvironment, err
 	if c.Profile == project.ProfileFast {
 		single(env)
 	}
-	return env, overlay(env, c.Spec)
+	if err := overlay(env, c.Spec); err != nil {
+		return env, err
+	}
+	return env, checkClaims(env, c.Stack, RealRoot(c))
 }
 
 // overlay merges the key spec of pawskind.yaml into the environment. Mappings are merged, everything else is replaced.

@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -50,7 +52,8 @@ func RealRoot(c *project.Config) string {
 	return c.Root
 }
 
-// HostFolders returns the folders of this machine that the nodes mount for the project's apps.
+// HostFolders returns the folders of this machine that the nodes mount for the project's apps. One that no app writes
+// to is read-only.
 func HostFolders(c *project.Config) []cluster.Mount {
 	if c.Compose == "" {
 		return nil
@@ -59,12 +62,44 @@ func HostFolders(c *project.Config) []cluster.Mount {
 	mounts := []cluster.Mount{hostMount(root)}
 	for _, a := range c.Stack.Apps {
 		for _, v := range a.Volumes() {
-			if v.Source != "" && !project.Within(root, v.Source) && !slices.Contains(mounts, hostMount(v.Source)) {
-				mounts = append(mounts, hostMount(v.Source))
+			if v.Source == "" || project.Within(root, v.Source) {
+				continue
 			}
+			i := slices.IndexFunc(mounts, func(m cluster.Mount) bool { return m.Host == v.Source })
+			if i < 0 {
+				i, mounts = len(mounts), append(mounts, hostMount(v.Source))
+				mounts[i].ReadOnly = true
+			}
+			mounts[i].ReadOnly = mounts[i].ReadOnly && v.ReadOnly
 		}
 	}
 	return mounts
+}
+
+// Shares returns those folders as the user has allowed them.
+func Shares(c *project.Config, grant consent.Grant) (list []cluster.Share, err error) {
+	for _, m := range HostFolders(c) {
+		host, err := grant.Path(consent.MountKind(m.ReadOnly), m.Host)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, cluster.Share{Host: host, Node: m.Node})
+	}
+	return list, nil
+}
+
+// InUse returns what the apps of a running environment get of the folders that its nodes mount.
+func InUse(apps []v1alpha1.AppSpec, folders []cluster.Mount) (list []consent.Want) {
+	for _, a := range apps {
+		for _, m := range app.Container(a).Mounts {
+			for _, folder := range folders {
+				if m.Claim == mountClaim+path.Base(folder.Node) {
+					list = append(list, consent.Want{Kind: consent.MountKind(m.ReadOnly), What: folder.Host})
+				}
+			}
+		}
+	}
+	return list
 }
 
 // Mounted returns those of the folders that an app of the environment mounts, in whole or in part.
@@ -78,13 +113,13 @@ func hostMount(folder string) cluster.Mount {
 	return cluster.Mount{Host: folder, Node: path.Join(cluster.MountsPath, digest(folder))}
 }
 
-// appMounts returns the mounts of a service.
-func appMounts(a project.App, root string) []v1alpha1.AppMountSpec {
+// allMounts returns the mounts of a service, with those that cover what it must not see.
+func allMounts(a project.App, stack project.Stack, root string) []v1alpha1.AppMountSpec {
 	var list []v1alpha1.AppMountSpec
 	for _, v := range a.Volumes() {
 		list = append(list, appMount(a.Name, v, root))
 	}
-	return list
+	return append(list, covers(a.Volumes(), root, stack.Private)...)
 }
 
 func appMount(app string, v project.Volume, root string) v1alpha1.AppMountSpec {
@@ -209,14 +244,18 @@ func NewVolumes(env *v1alpha1.PawsEnvironment) []volumes.Volume {
 }
 
 // CreateSources creates the folders of this machine that services mount and that do not exist, as Docker does.
-func CreateSources(stack project.Stack) error {
+func CreateSources(stack project.Stack, grant consent.Grant) error {
 	for _, a := range stack.Apps {
 		for _, v := range a.Volumes() {
 			if v.Source == "" {
 				continue
 			}
-			if _, err := os.Stat(v.Source); errors.Is(err, fs.ErrNotExist) {
-				if err := confined.MkdirAll(v.Source, 0o755); err != nil {
+			folder, err := grant.Path(consent.MountKind(v.ReadOnly), v.Source)
+			if err != nil {
+				return err
+			}
+			if _, err := os.Stat(folder.String()); errors.Is(err, fs.ErrNotExist) {
+				if err := confined.MkdirAll(folder.String(), 0o755); err != nil {
 					return problem.New(problem.FileFailed, "cannot create %s, which %s mounts", v.Source, a.Name).Because(err)
 				}
 			}

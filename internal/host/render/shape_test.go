@@ -2,6 +2,7 @@ package render
 
 import (
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -19,7 +20,7 @@ func TestCheckShape_RefusesOtherShape(t *testing.T) {
 	fast, err := environmentOf(configOf(project.ProfileFast))
 	require.NoError(t, err)
 	require.NoError(t, CheckShape(root, full), "no data yet")
-	require.NoError(t, Folders(root, Claims(full)))
+	require.NoError(t, os.Mkdir(filepath.Join(root, full.Namespace), 0o755))
 	require.NoError(t, SaveShape(root, full))
 	require.NoError(t, CheckShape(root, full))
 	err = CheckShape(root, fast)
@@ -36,7 +37,7 @@ func TestStoredDatabases_KeepsDataWhereItIs(t *testing.T) {
 	env, err := environmentOf(configOf(project.ProfileFull))
 	require.NoError(t, err)
 	require.Nil(t, StoredDatabases(root, env.Namespace), "no data yet")
-	require.NoError(t, Folders(root, Claims(env)))
+	require.NoError(t, os.Mkdir(filepath.Join(root, env.Namespace), 0o755))
 	require.NoError(t, SaveShape(root, env))
 	require.False(t, UsesPostgres(root, env.Namespace))
 	env.Spec.Postgres.Aliases, env.Spec.Apps = []string{"db"}, []v1alpha1.AppSpec{{Name: "series-db"}}

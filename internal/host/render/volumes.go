@@ -1,12 +1,7 @@
 package render
 
 import (
-	"errors"
-	"io/fs"
-	"os"
 	"path"
-	"path/filepath"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -16,9 +11,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
-	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/problem"
 )
 
 // StorageClass is the cluster's default class. Each claim has a stable folder, which is kept when
@@ -156,71 +149,18 @@ func (claim Claim) Volume() *corev1.PersistentVolume {
 	}
 }
 
-// DataMark is the name of a file in every data folder that pawskind created.
-const DataMark = ".pawskind"
-
-// createDataFolder creates a cluster's data folder, which other users cannot enter, and adds DataMark.
-func createDataFolder(root string) error {
-	if err := confined.MkdirAll(root, 0o700); err != nil {
-		return err
-	}
-	if err := confined.Chmod(root, 0o700); err != nil { // older versions created it with other permissions
-		return err
-	}
-	return confined.WriteFile(
-		filepath.Join(root, DataMark),
-		[]byte("pawskind created this folder. 'pawskind reset' deletes it.\n"),
-		0o600,
-	)
-}
-
-// CheckData returns an error if the folder exists and was not created by pawskind. It recognizes
-// the folder by DataMark, or by the shape files of older versions.
-func CheckData(root string) error {
-	entries, err := os.ReadDir(root)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
-		return problem.New(problem.FileFailed, "cannot read %s", root).Because(err)
-	}
-	if slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == DataMark }) {
-		return nil
-	}
-	for _, e := range entries {
-		if _, err := os.Stat(shapeFile(root, e.Name())); err != nil {
-			return problem.New(problem.DataForeign, "%s was not created by pawskind", filepath.Join(root, e.Name()))
-		}
-	}
-	return nil
-}
-
-// Folders creates the claims' folders on the host. They are writable for all, because kubelet gives
-// them to the group of their pod. The data folder above them is closed to other users.
-func Folders(root string, claims []Claim) error {
-	if err := CheckData(root); err != nil {
-		return err
-	}
-	if err := createDataFolder(root); err != nil {
-		return problem.New(problem.FileFailed, "cannot create the data folder %s", root).Because(err)
-	}
+// Folders returns the folders of the claims in the cluster's data folder.
+func Folders(claims []Claim) []string {
+	var folders []string
 	for _, claim := range claims {
-		if claim.path != "" { // a folder of the user
-			continue
-		}
-		folder := filepath.Join(root, filepath.FromSlash(claim.relative()))
-		err := confined.MkdirAll(folder, 0o755)
-		if info, statErr := os.Stat(folder); err == nil && statErr == nil && info.Mode().Perm() == 0o755 {
-			err = confined.Chmod(folder, 0o777) // MkdirAll applies the umask
-		}
-		if err != nil {
-			return problem.New(problem.FileFailed, "cannot create the folder of a volume").Because(err)
+		if claim.path == "" { // otherwise a folder of the user
+			folders = append(folders, claim.relative())
 		}
 	}
-	return nil
+	return folders
 }
 
-// NodeFolders returns the paths in the nodes of the folders that Folders creates.
+// NodeFolders returns the paths in the nodes of these folders.
 func NodeFolders(claims []Claim) []string {
 	var folders []string
 	for _, claim := range claims {

@@ -2,6 +2,7 @@
 package snapshotstore
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"io/fs"
@@ -11,6 +12,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/project"
 
 	"github.com/paws360/pawskind/internal/host/confined"
 )
@@ -30,8 +34,19 @@ const beforeRestore = "before-restore-"
 // BeforeRestore returns the name of the snapshot that gets the data which a restore replaces.
 func BeforeRestore(now time.Time) string { return beforeRestore + now.Format("2006-01-02-150405") }
 
-// Undoes reports whether the snapshot has the data that a restore has replaced.
-func (s Snapshot) Undoes() bool { return s.Bytes == 0 && strings.HasPrefix(s.Name, beforeRestore) }
+// duringDrill begins the name of the snapshot with the data that drill app has rolled back.
+const duringDrill = "during-drill-"
+
+// DuringDrill returns that name.
+func DuringDrill(now time.Time) string { return duringDrill + now.Format("2006-01-02-150405") }
+
+// RolledBack reports whether the snapshot has the data that a drill has rolled back. The next drill deletes it.
+func (s Snapshot) RolledBack() bool { return s.Bytes == 0 && strings.HasPrefix(s.Name, duringDrill) }
+
+// Undoes reports whether the snapshot has the data that a restore or a drill has replaced.
+func (s Snapshot) Undoes() bool {
+	return s.Bytes == 0 && strings.HasPrefix(s.Name, beforeRestore) || s.RolledBack()
+}
 
 // Saved reports whether the user has saved the snapshot, not a restore or a change of the git branch.
 func (s Snapshot) Saved() bool { return s.Bytes > 0 && !strings.HasPrefix(s.Name, Branch) }
@@ -39,6 +54,10 @@ func (s Snapshot) Saved() bool { return s.Bytes > 0 && !strings.HasPrefix(s.Name
 // Store is the folder with the snapshots of one cluster. Each is a folder with the data and a description, which is
 // written last.
 type Store struct{ Folder string }
+
+// Of returns the store of a project's cluster. It is beside the cluster's data, so that reset keeps it and data can be
+// moved.
+func Of(c *project.Config) Store { return Store{Folder: filepath.Join(c.Snapshots(), c.Name)} }
 
 // The descriptions of a snapshot without and with files that are links to each other. Versions that would restore the
 // links, too, do not know the second one.
@@ -114,4 +133,15 @@ func (s Store) RemoveEmpty() {
 		_ = confined.RemoveAll(s.Folder)
 		_ = confined.Remove(filepath.Dir(s.Folder))
 	}
+}
+
+// DeleteRolledBack deletes what earlier drills have rolled back.
+func (s Store) DeleteRolledBack(ctx context.Context, data datadir.Place) error {
+	list, err := s.List()
+	for _, one := range list {
+		if one.RolledBack() {
+			err = errors.Join(err, data.Delete(ctx, s.Path(one.Name)))
+		}
+	}
+	return err
 }

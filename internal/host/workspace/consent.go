@@ -8,43 +8,34 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/git"
-	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
-// AskConsent asks once for all that the project wants beyond its own folder. existing is its cluster, or nil.
-func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, existing *consent.Cluster) error {
+// AskConsent asks once for all that the project wants beyond its own folder, or only for some kinds of it.
+func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, only ...consent.Kind) (
+	consent.Grant, error,
+) {
 	env, err := w.Desired()
 	if err != nil {
-		return err
+		return consent.Grant{}, err
 	}
+	wants := slices.DeleteFunc(consent.Of(w.Config, env), func(want consent.Want) bool {
+		return len(only) > 0 && !slices.Contains(only, want.Kind)
+	})
+	return w.AskFor(ctx, confirm, wants)
+}
+
+// AskFor asks once for some wants.
+func (w *Workspace) AskFor(ctx context.Context, confirm func(string) error, wants []consent.Want) (
+	consent.Grant, error,
+) {
 	if err := w.checkLinks(ctx); err != nil {
-		return err
+		return consent.Grant{}, err
 	}
-	answer := consent.Read(w.Config.Root)
-	wants := consent.Open(consent.Of(w.Config, env), answer.Agreed)
-	open := wants
-	if existing != nil {
-		// Another project can name this cluster and its data. The nodes of a Compose project mount its own folder.
-		existing.Unasked = !answer.Exists && (slices.Contains(existing.Folders, render.RealRoot(w.Config)) ||
-			!slices.ContainsFunc(wants, func(want consent.Want) bool { return want.Kind == consent.Data }))
-		open = consent.Open(wants, existing.Has(wants))
-	}
-	if len(open) > 0 {
-		question := "This project wants more than its own folder:\n"
-		for _, want := range open {
-			question += "  - " + want.String() + ".\n" // an error has it all in one line
-		}
-		if err := confirm(question + "Agree only if you trust its files. Continue?"); err != nil {
-			return err
-		}
-	}
-	if err := answer.Add(wants); err != nil && len(wants) > 0 {
-		w.Notify("Your answer cannot be stored, so the next start asks again: %s", err)
-	}
-	return nil
+	held := func() []consent.Want { return w.held(ctx) }
+	return consent.Question{Wants: wants, Held: held, Confirm: confirm, Notify: w.Notify}.Ask(w.Config)
 }
 
 // checkLinks refuses a repository with a link among the data. A node would follow it as root.
@@ -66,22 +57,24 @@ func (w *Workspace) checkLinks(ctx context.Context) error {
 	return nil
 }
 
-// Existing returns what the project's cluster has, or nil if there is none that answers.
-func (w *Workspace) Existing(ctx context.Context, client *kube.Client) *consent.Cluster {
-	if client == nil {
+// held returns what the running cluster of an earlier release has beyond the project's folder.
+func (w *Workspace) held(ctx context.Context) []consent.Want {
+	c, _, err := w.OwnCluster(ctx)
+	if err != nil || !c.IsEarlier() {
 		return nil
+	}
+	held := []consent.Want{{Kind: consent.Data, What: project.Resolve(w.Config.DataDir)}}
+	client, err := w.Client(ctx)
+	if err != nil {
+		return held
 	}
 	record, err := cluster.ReadRecord(ctx, client.Kube)
 	if err != nil || record == nil {
-		return nil
+		return held
 	}
-	c := &consent.Cluster{Bind: record.Bind}
-	for _, m := range record.Mounts {
-		c.Folders = append(c.Folders, m.Host)
+	held = append(held, consent.Want{Kind: consent.Address, What: record.Bind})
+	if live, err := w.environmentAt(ctx, client); err == nil {
+		held = slices.Concat(held, consent.Privileges(live.Spec.Apps), render.InUse(live.Spec.Apps, record.Mounts))
 	}
-	name, _ := w.EnvironmentName() // Desired reports the error
-	if live, err := client.Environment(ctx, w.Config.Namespace, name); err == nil {
-		c.Apps = live.Spec.Apps
-	}
-	return c
+	return held
 }

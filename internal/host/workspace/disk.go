@@ -41,11 +41,11 @@ func (w *Workspace) CheckDiskSpaceFor(ctx context.Context, bytes int64) error {
 	return nil
 }
 
-// Data returns the place of the project's data.
+// Data returns the place of the project's data, or an error if that is another's.
 func (w *Workspace) Data(ctx context.Context) (datadir.Place, error) {
 	e, err := w.Engine(ctx)
 	if err != nil {
 		return datadir.Place{}, err
 	}
-	return datadir.Open(ctx, e, w.Config.DataDir)
+	return datadir.Open(ctx, e, w.Config)
 }

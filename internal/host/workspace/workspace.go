@@ -4,11 +4,6 @@ package workspace
 
 import (
 	"context"
-	"errors"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
@@ -37,87 +32,22 @@ func (w *Workspace) Engine(ctx context.Context) (*engine.Engine, error) {
 	return nil, preflight.Errors(preflight.Judge(facts))
 }
 
-// Cluster returns the project's cluster and its nodes.
+// Cluster returns the cluster with the project's name and its nodes, for commands that only read. It can be another's.
 func (w *Workspace) Cluster(ctx context.Context) (*cluster.Cluster, []cluster.Node, error) {
-	e, err := w.Engine(ctx)
+	c, err := w.namedCluster(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	c := cluster.New(e, w.Config.Name, w.KindLogger(nil))
 	nodes, err := c.Nodes(ctx)
 	return c, nodes, err
 }
 
-// CheckOwner returns an error if another project created the cluster, because this project has
-// other secrets and data. If the cluster's data folder no longer exists, any project may use the
-// cluster.
-func (w *Workspace) CheckOwner(ctx context.Context, c *cluster.Cluster, nodes []cluster.Node) error {
-	folder, err := c.Volumes(ctx, nodes)
+func (w *Workspace) namedCluster(ctx context.Context) (*cluster.Cluster, error) {
+	e, err := w.Engine(ctx)
 	if err != nil {
-		return err
-	}
-	if folder == "" || strings.HasSuffix(folder, w.Config.ClusterData()) { // an engine in a VM adds a prefix
-		return nil
-	}
-	if _, err := os.Stat(folder); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return w.OtherProject(folder) // an unreadable folder belongs to another user
-}
-
-// OwnCluster returns the cluster, or an error if it belongs to another project.
-func (w *Workspace) OwnCluster(ctx context.Context) (*cluster.Cluster, []cluster.Node, error) {
-	c, nodes, err := w.Cluster(ctx)
-	if err == nil {
-		err = w.CheckOwner(ctx, c, nodes)
-	}
-	return c, nodes, err
-}
-
-// OwnClient returns a client for commands that change the cluster.
-func (w *Workspace) OwnClient(ctx context.Context) (*kube.Client, error) {
-	if _, _, err := w.OwnCluster(ctx); err != nil {
 		return nil, err
 	}
-	return w.Client(ctx)
-}
-
-// FollowName changes to the project of the cluster that the command names, so that restarts, drills and faults work
-// from every folder. Commands that delete databases stay with the project of their folder.
-func (w *Workspace) FollowName(ctx context.Context) error {
-	if !w.Config.Named() {
-		return nil
-	}
-	c, nodes, err := w.Cluster(ctx)
-	if err != nil {
-		return err
-	}
-	data, err := c.Volumes(ctx, nodes)
-	if err != nil {
-		return err
-	}
-	if strings.HasSuffix(data, w.Config.ClusterData()) { // an engine in a VM adds a prefix
-		return nil
-	}
-	root, found := strings.CutSuffix(data, filepath.Join("/", project.LocalFolder, "data", w.Config.Name))
-	if _, err := os.Stat(root); !found || err != nil {
-		return nil //nolint:nilerr // OwnCluster explains it
-	}
-	config, err := project.Load(root, nil, map[string]string{"name": w.Config.Name, "provider": w.Config.Provider})
-	if err == nil {
-		w.Load(ctx, config)
-	}
-	return err
-}
-
-// OtherProject returns the problem that the cluster has its data in the folder of another project.
-func (w *Workspace) OtherProject(folder string) error {
-	return problem.New(
-		problem.OtherProject,
-		"the cluster %s belongs to another project: its data is in %s",
-		w.Config.Name,
-		folder,
-	)
+	return cluster.New(e, w.Config.Name, w.KindLogger(nil)), nil
 }
 
 // KindLogger passes kind's steps on. All other messages are details.

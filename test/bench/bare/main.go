@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/test/leftover"
+
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 	"sigs.k8s.io/kind/pkg/cluster"
-	"sigs.k8s.io/kind/pkg/log"
 
-	own "github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 )
@@ -32,10 +32,8 @@ func run(name, image, kubeconfig string) error {
 	if err != nil {
 		return err
 	}
-	existing := own.New(e, name, log.NoopLogger{}) // kind cannot delete a node in which a container just starts
-	if err := existing.Delete(ctx); err != nil {
-		return err
-	}
+	leftover.Remove(e.Kind, name) // kind cannot delete a node in which a container just starts
+	defer leftover.Remove(e.Kind, name)
 	provider := cluster.NewProvider(cluster.ProviderWithDocker())
 	kubeadm, containerd := nodeimage.KindPatches(e)
 	// The yardstick stays the same, so it lacks the patches that came after release 9042965.
@@ -57,5 +55,5 @@ func run(name, image, kubeconfig string) error {
 		return err
 	}
 	fmt.Printf("%.2f\n", took.Seconds())
-	return existing.Delete(ctx)
+	return nil
 }

@@ -18,6 +18,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/google/uuid"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
@@ -85,6 +87,7 @@ func (s shared) build(ctx context.Context, app App) (string, error) {
 	var log strings.Builder
 	builder := build.Builder{
 		Engine: s.engine, Root: s.root, Project: "rig", Progress: progress.New(&log, progress.Style{}),
+		Grant: consent.Typed(folder),
 	}
 	image, err := builder.Ensure(ctx, project.App{
 		Name: app.Name, Kind: project.KindDockerfile, Path: folder, Dockerfile: "Dockerfile", Container: &project.Container{},

@@ -2,7 +2,11 @@ package app
 
 import (
 	"context"
+	"slices"
+	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/host/project"
 
 	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/naming"
@@ -22,16 +26,39 @@ func (d *drill) borrowData(ctx context.Context) (func(context.Context) error, er
 			Do("To run the drill without a way back: --keep-data"))
 	}
 	return func(ctx context.Context) error {
-		switch back, err := k.PutBack(ctx, name, d.stage.Env); {
-		case err != nil && back: // the snapshot now has what the drill wrote
-			return problem.New(problem.SnapshotFailed, "the data is back, but the drill's copy is left").Because(err).
-				Do("Run pawskind up, then pawskind snapshot delete %s", name)
+		kept, err := k.PutBack(ctx, name, d.stage.Env)
+		switch {
+		case err != nil && kept != "":
+			return problem.New(problem.SnapshotFailed, "the data is back, and %s has that of the drill", kept).Because(err).
+				Do("Run pawskind up")
 		case err != nil:
 			return problem.New(problem.SnapshotFailed, "the data was not put back").Because(err).
 				Do("Run pawskind snapshot restore %s", name)
 		}
+		d.Note("Rolled back: all that anybody wrote to the databases and volumes during the drill. " +
+			"To get it back before the next drill: pawskind snapshot undo")
+		if stays := d.notRolledBack(); stays != "" {
+			d.Note("Not rolled back: %s.", stays)
+		}
 		return nil
 	}, nil
+}
+
+// notRolledBack names the places outside of the data to which the apps can write, or is empty.
+func (d *drill) notRolledBack() string {
+	var places []string
+	for _, app := range d.Config.Stack.Apps {
+		for _, v := range app.Volumes() {
+			if v.Source != "" && !v.ReadOnly {
+				places = append(places, "the files in "+project.Relative(v.Source))
+			}
+		}
+	}
+	for service := range d.Config.Stack.Staying {
+		places = append(places, "the data of "+service+" in Docker Compose")
+	}
+	slices.Sort(places)
+	return strings.Join(slices.Compact(places), ", ")
 }
 
 // tidyTimeout limits the wait for the databases and apps after a drill.

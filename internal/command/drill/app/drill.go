@@ -152,7 +152,8 @@ func readRequests(name string) (*requests.File, error) {
 }
 
 func (d *drill) question(p plan.Plan) string {
-	what, data := "restart the apps of %s and break their connections", "Afterwards the data is as it is now."
+	what := "restart the apps of %s and break their connections"
+	data := "Afterwards all databases and volumes are rolled back, with what you write meanwhile."
 	for kind := range p.Outages {
 		if kind.Real() && p.Write == "" {
 			what = "restart the apps of %s, break their connections and fail the databases over"

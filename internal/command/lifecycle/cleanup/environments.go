@@ -11,7 +11,7 @@ import (
 )
 
 // environments finds those whose folder is gone, such as that of a removed git worktree. Their data is not deleted: a
-// moved folder still needs it.
+// moved folder still needs it. A cluster that runs stays, because its folder can just have another name.
 func (f Finder) environments(ctx context.Context) ([]Item, error) {
 	all, err := list.Find(ctx, f.engine)
 	var items []Item
@@ -19,26 +19,31 @@ func (f Finder) environments(ctx context.Context) ([]Item, error) {
 		if !one.Gone || one.Folder == f.Config.Root {
 			continue
 		}
+		item := Item{Owner: "clusters", What: fmt.Sprintf("%s, whose folder %s is gone", one.Name, one.Folder)}
+		c, refused := cluster.New(f.engine, one.Name, f.KindLogger(nil)).Orphaned(ctx)
+		switch {
+		case one.State != cluster.Absent && refused != nil: // its checkout is in another folder now
+			continue
+		case one.State != cluster.Absent && one.State != cluster.Stopped:
+			item.What, item.Command = item.What+"; it runs", "pawskind down --name "+one.Name
+			items = append(items, item)
+			continue
+		case one.State != cluster.Absent:
+			item.What += "; its Kubernetes objects are lost"
+		}
 		// Its name can be that of another project by now.
-		isShared := slices.ContainsFunc(
-			all,
-			func(other list.Environment) bool { return other.Name == one.Name && !other.Gone },
-		)
-		items = append(items, Item{
-			Owner: "clusters", What: fmt.Sprintf("%s, whose folder %s is gone", one.Name, one.Folder), Removable: true,
-			remove: func(ctx context.Context) error {
-				if one.State != cluster.Absent {
-					if err := cluster.New(f.engine, one.Name, f.KindLogger(nil)).Delete(ctx); err != nil {
-						return err
-					}
+		isShared := slices.ContainsFunc(all, func(e list.Environment) bool { return e.Name == one.Name && !e.Gone })
+		item.Removable, item.remove = true, func(ctx context.Context) error {
+			if refused == nil && (one.State != cluster.Absent || !isShared && len(c.Found) == 0) {
+				if err := remove.Cluster(ctx, c); err != nil {
+					return err
 				}
-				if one.State != cluster.Absent || !isShared {
-					remove.Leftovers(ctx, f.engine, one.Name)
-				}
-				one.Forget()
-				return nil
-			},
-		})
+				c.DeleteLeftovers(ctx)
+			}
+			one.Forget()
+			return nil
+		}
+		items = append(items, item)
 	}
 	return items, err
 }

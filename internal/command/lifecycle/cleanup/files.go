@@ -36,8 +36,8 @@ func (f Finder) volumes(ctx context.Context) ([]Item, error) {
 // abandoned finds the volumes with the data of projects whose folders are gone. They stay, because a project that was
 // moved still uses its volume.
 func (f Finder) abandoned(ctx context.Context) ([]Item, error) {
+	own, _ := datadir.Open(ctx, f.engine, f.Config) // data reports an error
 	volumes, err := datadir.FindAbandoned(ctx, f.engine)
-	own, _ := datadir.Open(ctx, f.engine, f.Config.DataDir) // data reports an error
 	var items []Item
 	for _, v := range volumes {
 		if v.Volume != own.Volume {
@@ -86,7 +86,7 @@ func (f Finder) data(ctx context.Context) ([]Item, error) {
 	if _, err := os.Stat(f.Config.DataDir); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	place, err := datadir.Open(ctx, f.engine, f.Config.DataDir)
+	place, err := datadir.Open(ctx, f.engine, f.Config)
 	if err != nil {
 		return nil, err
 	}

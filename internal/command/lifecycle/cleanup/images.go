@@ -109,13 +109,9 @@ func (f Finder) builds(ctx context.Context) ([]Item, error) {
 
 // nodes finds the images of earlier versions of the apps in the nodes of the running cluster.
 func (f Finder) nodes(ctx context.Context) ([]Item, error) {
-	running, err := f.IsRunning(ctx)
-	if err != nil || !running {
-		return nil, err
-	}
-	_, nodes, err := f.Cluster(ctx)
-	if err != nil {
-		return nil, err
+	_, nodes, err := f.OwnCluster(ctx)
+	if err != nil || cluster.StateOf(nodes) != cluster.Running {
+		return nil, nil //nolint:nilerr // the images in another's cluster are not this project's
 	}
 	env, err := f.Environment(ctx)
 	if err != nil {

@@ -17,13 +17,14 @@ func Stop(ctx context.Context, w *workspace.Workspace, d progress.Display) (befo
 		return "", 0, err
 	}
 	defer unlock()
-	c, nodes, err := w.Cluster(ctx)
+	named, nodes, err := w.Cluster(ctx)
 	if err != nil {
 		return "", 0, err
 	}
 	before = cluster.StateOf(nodes)
 	idle := before == cluster.Absent || before == cluster.Stopped
-	if err := w.CheckOwner(ctx, c, nodes); err != nil {
+	c, err := named.Own(ctx, w.Config)
+	if err != nil {
 		if idle {
 			return before, 0, nil
 		}
@@ -32,7 +33,7 @@ func Stop(ctx context.Context, w *workspace.Workspace, d progress.Display) (befo
 	if err := c.StopPublishing(ctx); err != nil || idle { // the publisher can run while the nodes do not
 		return before, 0, err
 	}
-	if err := composebridge.Leave(ctx, w); err != nil {
+	if err := composebridge.Leave(ctx, c); err != nil {
 		return "", 0, err
 	}
 	p := d.Progress()

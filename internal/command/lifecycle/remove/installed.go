@@ -2,19 +2,15 @@ package remove
 
 import (
 	"context"
-	"errors"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/command/composebridge"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
-	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -27,24 +23,20 @@ type Installed struct {
 	CacheBytes int64  `json:"cacheBytes"`
 	// Removed is set once all of it is deleted.
 	Removed bool `json:"removed"`
+
+	owned []*cluster.Owned
 }
 
-// Find finds everything by its name: all images of pawskind have the same host, and its clusters run them.
-func Find(ctx context.Context, e *engine.Engine) (Installed, error) {
+// Find finds the clusters that this user has created with pawskind, and its images, which all have the same host.
+func Find(ctx context.Context, e *engine.Engine, log cluster.Logger) (Installed, error) {
 	var r Installed
-	table, err := e.Output(ctx, "ps", "--all", "--filter", "label=io.x-k8s.kind.cluster",
-		"--format", `{{.Label "io.x-k8s.kind.cluster"}} {{.Image}}`)
+	names, err := cluster.All(ctx, e)
 	if err != nil {
 		return r, problem.New(problem.General, "cannot list the clusters").Because(err)
 	}
-	for _, name := range ownClusters(string(table)) {
-		if madeHere(ctx, e, name) {
-			r.Clusters = append(r.Clusters, name)
-		}
-	}
-	for _, name := range cluster.WithPublisher(ctx, e) {
-		if nodes, err := cluster.New(e, name, cluster.Logger{}).Nodes(ctx); err == nil && len(nodes) == 0 {
-			r.Clusters = append(r.Clusters, name)
+	for _, name := range names {
+		if c, err := cluster.New(e, name, log).OfUser(ctx); err == nil {
+			r.Clusters, r.owned = append(r.Clusters, name), append(r.owned, c)
 		}
 	}
 	list, err := e.Output(ctx, "images", "--format", "{{.Repository}}:{{.Tag}}")
@@ -65,29 +57,6 @@ func Find(ctx context.Context, e *engine.Engine) (Installed, error) {
 	return r, nil
 }
 
-// madeHere reports whether this user made a cluster. Several users can share an engine.
-func madeHere(ctx context.Context, e *engine.Engine, name string) bool {
-	c := cluster.New(e, name, cluster.Logger{})
-	nodes, err := c.Nodes(ctx)
-	if err != nil {
-		return false
-	}
-	folder, err := c.Volumes(ctx, nodes)
-	return err == nil && project.Owned(folder)
-}
-
-// ownClusters returns the clusters whose nodes have an image of pawskind. The table has a cluster and an image a line.
-func ownClusters(table string) []string {
-	var names []string
-	for line := range strings.Lines(table) {
-		name, image, _ := strings.Cut(strings.TrimSpace(line), " ")
-		if strings.HasPrefix(image, images.Registry+"/") && !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
 // FolderSize returns the size of all files in a folder. It ignores what cannot be read.
 func FolderSize(folder string) (bytes int64) {
 	_ = filepath.WalkDir(folder, func(_ string, entry os.DirEntry, err error) error {
@@ -103,15 +72,14 @@ func FolderSize(folder string) (bytes int64) {
 }
 
 // Remove deletes everything that was found. It keeps the data of all projects.
-func (found Installed) Remove(ctx context.Context, e *engine.Engine, p *progress.Progress, log cluster.Logger) error {
-	for i, name := range found.Clusters {
-		p.Show(50*i/len(found.Clusters), "Deleting the cluster %s", name)
-		err := errors.Join(composebridge.Proxy{Engine: e, Cluster: name}.Remove(ctx), cluster.New(e, name, log).Delete(ctx))
-		if err != nil {
+func (found Installed) Remove(ctx context.Context, e *engine.Engine, p *progress.Progress) error {
+	for i, c := range found.owned {
+		p.Show(50*i/len(found.owned), "Deleting the cluster %s", c.Name)
+		if err := Cluster(ctx, c); err != nil {
 			return err
 		}
 	}
-	cluster.DeleteStores(ctx, e, "")
+	cluster.DeleteAllStores(ctx, e)
 	cluster.RemoveNetwork(ctx, e)
 	var kept problem.List
 	for i, ref := range found.Images {

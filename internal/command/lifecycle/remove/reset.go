@@ -5,51 +5,63 @@ import (
 	"context"
 	"errors"
 
-	"github.com/paws360/pawskind/internal/command/composebridge"
-	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
+
 	"github.com/paws360/pawskind/internal/host/datadir"
-	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
-// Reset deletes a project's cluster with all its data. It deletes the generated secrets too, unless another cluster of
-// the project uses them.
-func Reset(ctx context.Context, w *workspace.Workspace, p *progress.Progress) error {
+// Reset deletes a project's cluster with all its data, and returns the seconds that it took. It deletes the generated
+// secrets too, unless another cluster of the project uses them. confirm asks the user.
+func Reset(ctx context.Context, w *workspace.Workspace, user workspace.User, confirm func() error) (float64, error) {
+	if err := datadir.Check(w.Config); err != nil {
+		return 0, err
+	}
+	if err := confirm(); err != nil {
+		return 0, err
+	}
 	unlock, err := w.Config.Lock()
 	if err != nil {
-		return err
+		return 0, err
 	}
 	defer unlock()
 	data, err := w.Data(ctx)
 	if err != nil {
-		return err
+		return 0, err
 	}
-	c, _, err := w.OwnCluster(ctx)
+	c, err := w.ClusterToDelete(ctx, user.ConfirmLoss)
+	if err != nil {
+		return 0, err
+	}
+	_, seconds, err := progress.During(user, func(p *progress.Progress) (any, error) {
+		defer c.DeleteLeftovers(ctx)
+		p.Show(10, "Deleting the cluster %s", w.Config.Name)
+		if err := Cluster(ctx, c); err != nil {
+			return nil, err
+		}
+		p.Show(60, "Deleting all data")
+		return nil, deleteData(ctx, w.Config, data)
+	})
+	return seconds, err
+}
+
+// deleteData deletes the data of a deleted cluster, with what the last drill has rolled back.
+func deleteData(ctx context.Context, c *project.Config, data datadir.Place) error {
+	c.ForgetPause()
+	c.Known().Forget()
+	store := snapshotstore.Of(c)
+	err := errors.Join(store.DeleteRolledBack(ctx, data), data.Discard(ctx, c.ClusterData()), c.Joining(nil).KeepJoined())
 	if err != nil {
 		return err
 	}
-	p.Show(10, "Deleting the cluster %s", w.Config.Name)
-	err = c.Delete(ctx)
-	if err == nil {
-		w.Config.ForgetPause()
-		w.Config.Known().Forget()
-		p.Show(60, "Deleting all data")
-		err = errors.Join(data.Delete(ctx, w.Config.ClusterData()), w.Config.Joining(nil).KeepJoined())
+	store.RemoveEmpty()
+	c.ForgetDataOwner()
+	c.End(project.Upgrade, project.Restore, project.Exchange)
+	if datadir.AnyOther(c.DataDir, "") {
+		return nil
 	}
-	if err == nil && !datadir.AnyOther(w.Config.DataDir, "") {
-		err = secrets.DeleteGenerated(w.Config.SecretsFile())
-	}
-	Leftovers(ctx, data.Engine, w.Config.Name)
-	return err
-}
-
-// Leftovers deletes what a deleted cluster leaves: the way from Docker Compose to it, the volumes with the images of
-// its nodes, and the network. All kind clusters share it, so it is removed only if no other one uses it.
-func Leftovers(ctx context.Context, e *engine.Engine, name string) {
-	_ = composebridge.Proxy{Engine: e, Cluster: name}.Remove(ctx)
-	_ = cluster.New(e, name, cluster.Logger{}).Unpublish(ctx)
-	cluster.DeleteStores(ctx, e, name)
-	cluster.RemoveNetwork(ctx, e)
+	return secrets.DeleteGenerated(c.SecretsFile())
 }

@@ -42,6 +42,9 @@ nodes:
   - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
     hostPath: /home/me/project/.local/data/pawskind
     readOnly: true
+  - containerPath: /var/local/pawskind-checkout/abc
+    hostPath: /home/me/project/.local/data/pawskind
+    readOnly: true
   image: kindest/node:v1
   role: control-plane
 - extraMounts:
@@ -50,12 +53,18 @@ nodes:
   - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
     hostPath: /home/me/project/.local/data/pawskind
     readOnly: true
+  - containerPath: /var/local/pawskind-checkout/abc
+    hostPath: /home/me/project/.local/data/pawskind
+    readOnly: true
   image: kindest/node:v1
   role: worker
 - extraMounts:
   - containerPath: /var/local/pawskind
     hostPath: /home/me/project/.local/data/pawskind
   - containerPath: /var/local/pawskind-owner/home/me/project/.local/data/pawskind
+    hostPath: /home/me/project/.local/data/pawskind
+    readOnly: true
+  - containerPath: /var/local/pawskind-checkout/abc
     hostPath: /home/me/project/.local/data/pawskind
     readOnly: true
   image: kindest/node:v1

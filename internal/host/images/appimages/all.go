@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images"
@@ -19,6 +21,8 @@ import (
 type All struct {
 	*workspace.Workspace
 	*progress.Progress
+	// Confirm asks the user before an app is built from more than the project's folder.
+	Confirm func(question string) error
 }
 
 // own returns the Builder of pawskind's own images.
@@ -33,9 +37,28 @@ func (a All) own(ctx context.Context) (*images.Builder, error) {
 	return &images.Builder{Engine: e, Root: a.Config.Source, Progress: a.Progress}, nil
 }
 
-// apps returns the Builder of the apps' images.
-func (a All) apps(own *images.Builder) *Builder {
-	return &Builder{Config: a.Config, Engine: own.Engine, Progress: a.Progress}
+// apps returns the Builder of the apps' images, once the user has agreed to what they read.
+func (a All) apps(ctx context.Context, own *images.Builder) (*Builder, error) {
+	grant, err := a.askToRead(ctx)
+	return &Builder{Config: a.Config, Engine: own.Engine, Progress: a.Progress, Grant: grant}, err
+}
+
+func (a All) askToRead(ctx context.Context) (consent.Grant, error) {
+	return a.AskConsent(ctx, func(question string) error {
+		a.Clear()
+		return a.Confirm(question)
+	}, consent.Build, consent.File)
+}
+
+// ensureApps builds the missing images of all apps.
+func (a All) ensureApps(ctx context.Context, own *images.Builder, env *v1alpha1.PawsEnvironment) (
+	refs []string, missing []LeftOut, err error,
+) {
+	builder, err := a.apps(ctx, own)
+	if err != nil {
+		return nil, nil, err
+	}
+	return builder.Ensure(ctx, env)
 }
 
 // List returns pawskind's own images, and whether they exist.
@@ -72,7 +95,7 @@ func (a All) Build(ctx context.Context, names []string, force bool) error {
 		if err != nil {
 			return err
 		}
-		if _, _, err := a.apps(own).Ensure(ctx, env); err != nil {
+		if _, _, err := a.ensureApps(ctx, own, env); err != nil {
 			return err
 		}
 	}
@@ -112,7 +135,10 @@ func (a All) buildApps(
 	if err != nil {
 		return nil, nil, err
 	}
-	builder := a.apps(own)
+	builder, err := a.apps(ctx, own)
+	if err != nil {
+		return nil, nil, err
+	}
 	for _, name := range names {
 		i := slices.IndexFunc(env.Spec.Apps, func(s v1alpha1.AppSpec) bool { return s.Name == name })
 		if !isApp(name) || i < 0 { // the caller explains an unknown name
@@ -130,7 +156,7 @@ func (a All) buildApps(
 
 // Load loads the images of the project's environment into its cluster.
 func (a All) Load(ctx context.Context) error {
-	_, nodes, err := a.Cluster(ctx)
+	_, nodes, err := a.OwnCluster(ctx)
 	if err != nil {
 		return err
 	}
@@ -149,7 +175,7 @@ func (a All) Load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	apps, missing, err := a.apps(own).Ensure(ctx, env)
+	apps, missing, err := a.ensureApps(ctx, own, env)
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/build"
@@ -23,6 +25,7 @@ type Builder struct {
 	Config   *project.Config
 	Engine   *engine.Engine
 	Progress *progress.Progress
+	Grant    consent.Grant
 	// built are the images of apps, by how they are made. Services often share one.
 	built map[string]build.Image
 	// builder is shared by all apps, so that a registry that does not answer is asked once.
@@ -105,7 +108,9 @@ func (b *Builder) imageOf(ctx context.Context, app project.App) (build.Image, er
 		}
 	}
 	if b.builder == nil {
-		b.builder = &build.Builder{Engine: b.Engine, Progress: b.Progress, Root: b.Config.Source, Project: b.Config.Project}
+		b.builder = &build.Builder{
+			Engine: b.Engine, Progress: b.Progress, Root: b.Config.Source, Project: b.Config.Project, Grant: b.Grant,
+		}
 	}
 	image, err := b.builder.Ensure(ctx, app)
 	if err == nil && image.Way != "" {

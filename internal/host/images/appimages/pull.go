@@ -21,7 +21,7 @@ type Pulled struct {
 // PullNewer pulls the finished images of the project's apps again. A name such as web:latest can mean another version
 // than before.
 func (a All) PullNewer(ctx context.Context) ([]Pulled, error) {
-	if err := a.Config.Unread; err != nil {
+	if _, err := a.askToRead(ctx); err != nil { // the name of an image can come from a file elsewhere
 		return nil, err
 	}
 	e, err := a.Engine(ctx)

@@ -30,7 +30,7 @@ func (a All) Rebuild(
 		return problem.New(problem.NoService, "there is no app %s in this environment", name).
 			Do("Run pawskind status, or pawskind up")
 	}
-	_, nodes, err := a.Cluster(ctx)
+	_, nodes, err := a.OwnCluster(ctx)
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,11 @@ func (a All) Rebuild(
 	a.Then(rollout)
 	a.Show(5, "Building %s", name)
 	own := &images.Builder{Engine: e, Root: a.Config.Source, Progress: a.Progress}
-	ref, err := a.apps(own).ensureOne(ctx, &desired.Spec.Apps[i])
+	builder, err := a.apps(ctx, own)
+	if err != nil {
+		return err
+	}
+	ref, err := builder.ensureOne(ctx, &desired.Spec.Apps[i])
 	if err != nil {
 		return problem.OrInterrupted(ctx, err)
 	}

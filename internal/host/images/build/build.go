@@ -14,6 +14,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -29,6 +31,8 @@ type Builder struct {
 	Root string
 	// Project is the name of the developer's project. It is part of the images' names.
 	Project string
+	// Grant says which folders and files the builds may read.
+	Grant consent.Grant
 
 	pulling sync.Mutex
 	// unanswered are the registries that did not answer.
@@ -62,6 +66,10 @@ const wayLabel = "dev.pawskind.way"
 
 // Ensure returns the image of an app. It builds or pulls it if something changed.
 func (b *Builder) Ensure(ctx context.Context, app project.App) (Image, error) {
+	app, err := b.Grant.Sources(app)
+	if err != nil {
+		return Image{}, err
+	}
 	image, err := b.ensure(ctx, app)
 	return image, b.explain(app, err)
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/engine"
@@ -176,6 +178,7 @@ func TestEnsure_BuildsImagesThatRun(t *testing.T) {
 				slice.Of(t, slice.Core)
 			}
 			b := &Builder{
+				Grant:  consent.Typed("/"),
 				Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),
 			}
 			f.app.Name = strings.ReplaceAll(strings.ToLower(name), " ", "-")
@@ -230,7 +233,10 @@ func TestEnsure_NamesAppWithoutImage(t *testing.T) {
 	if err != nil {
 		need.Missing(t, "no container engine: ", err)
 	}
-	b := &Builder{Engine: used, Root: checkout, Progress: progress.New(io.Discard, progress.Style{Quiet: true})}
+	b := &Builder{
+		Grant:  consent.Typed("/"),
+		Engine: used, Root: checkout, Progress: progress.New(io.Discard, progress.Style{Quiet: true}),
+	}
 	dockerfile := folder(t, map[string]string{"Dockerfile": "FROM pawskind.invalid/no/such:1\n"})
 	for want, app := range map[string]project.App{
 		"app mail is left out: pawskind.invalid/no/such:1 cannot be pulled": {
@@ -258,6 +264,7 @@ func TestEnsure_TrustsTheHostInEachStage(t *testing.T) {
 		t.Skip("the machine has only public certificates: ", err)
 	}
 	b := &Builder{
+		Grant:  consent.Typed("/"),
 		Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),
 	}
 	// The image has no certificates, so apt needs those of the host.
@@ -281,6 +288,7 @@ func TestEnsure_BuildsFromOtherServicesAndContexts(t *testing.T) {
 		need.Missing(t, "no container engine: ", err)
 	}
 	b := &Builder{
+		Grant:  consent.Typed("/"),
 		Engine: used, Root: checkout, Project: "fixtures", Progress: progress.New(t.Output(), progress.Style{}),
 	}
 	service := func(name, text string, files map[string]string) project.App {

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/engine"
@@ -30,7 +32,8 @@ func offlineBuilder(t *testing.T) (*Builder, *bytes.Buffer) {
 	t.Setenv("PAWSKIND_OFFLINE", "1")
 	out := &bytes.Buffer{}
 	return &Builder{
-		Root: checkout, Engine: &engine.Engine{Kind: filepath.Join(cache, "engine")},
+		Grant: consent.Typed("/"),
+		Root:  checkout, Engine: &engine.Engine{Kind: filepath.Join(cache, "engine")},
 		Progress: progress.New(out, progress.Style{}),
 	}, out
 }

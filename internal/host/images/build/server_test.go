@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/engine"
@@ -109,7 +111,8 @@ func TestEnsure_NamesTheImageOfDotNetThatCannotBePulled(t *testing.T) {
 		"shop.sln": "", "api/Api.csproj": `<Project Sdk="Microsoft.NET.Sdk.Web"><TargetFramework>net9.0</TargetFramework>`,
 	})
 	b := &Builder{
-		Root: checkout, Engine: &engine.Engine{Kind: "docker"},
+		Grant: consent.Typed("/"),
+		Root:  checkout, Engine: &engine.Engine{Kind: "docker"},
 		Progress: progress.New(io.Discard, progress.Style{Quiet: true}),
 	}
 	_, err := b.Ensure(t.Context(), project.App{Name: "api", Kind: project.KindDotNet, Path: filepath.Join(root, "api")})

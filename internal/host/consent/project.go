@@ -1,10 +1,6 @@
 package consent
 
 import (
-	"crypto/sha256"
-	"encoding/json"
-	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -22,11 +18,15 @@ func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
 		}
 		return value
 	}
+	dataDir := byFile("dataDir", c.DataDir)
+	if isUsual(c) {
+		dataDir = ""
+	}
 	stack := c.Stack
 	stack.Reads = append(sqlFiles(stack.Apps), stack.Reads...)
 	return List(Facts{
 		Own: repositoryOf(project.Resolve(c.Root)), Stack: stack, Apps: env.Spec.Apps, Resolve: project.Resolve,
-		Bind: byFile("bind", c.Bind), DataDir: byFile("dataDir", c.DataDir),
+		Bind: byFile("bind", c.Bind), DataDir: dataDir,
 		Files: append(confined.Followed(c.Root), byFile("auditPolicy", c.AuditPolicy)),
 	})
 }
@@ -72,49 +72,7 @@ func repositoryOf(root string) string {
 	return root
 }
 
-// Answer is what the user has agreed to for the project in a folder.
-type Answer struct {
-	Project string `json:"project"`
-	Agreed  []Want `json:"agreed"`
-	// Exists is unset if nothing was stored yet.
-	Exists bool `json:"-"`
-}
-
-// file returns where the answer is stored: outside of every repository.
-func (a Answer) file() (string, error) {
-	folder, err := os.UserConfigDir()
-	return filepath.Join(folder, "pawskind", "consent", fmt.Sprintf("%.12x.json", sha256.Sum256([]byte(a.Project)))), err
-}
-
-// Read returns the stored answer for a project. One that cannot be read agrees to nothing.
-func Read(root string) Answer {
-	a := Answer{Project: project.Resolve(root)}
-	file, err := a.file()
-	if err != nil {
-		return a
-	}
-	content, err := confined.ReadFile(file)
-	a.Exists = !errors.Is(err, fs.ErrNotExist)
-	var stored Answer
-	if json.Unmarshal(content, &stored) == nil && stored.Project == a.Project {
-		a.Agreed = stored.Agreed
-	}
-	return a
-}
-
-// Add stores the answer with more wants.
-func (a Answer) Add(wants []Want) error {
-	if a.Exists && len(wants) == 0 {
-		return nil
-	}
-	a.Agreed = append(a.Agreed, wants...)
-	file, err := a.file()
-	if err != nil {
-		return err
-	}
-	content, err := json.MarshalIndent(a, "", "  ")
-	if err != nil {
-		return err
-	}
-	return errors.Join(confined.MkdirAll(filepath.Dir(file), 0o700), confined.WriteFile(file, content, 0o600))
+// isUsual reports whether the data is in its usual folder. A link of the user can lead that to another disk.
+func isUsual(c *project.Config) bool {
+	return c.DataDir == filepath.Join(c.Local(), "data") && confined.IsOwn(c.DataDir)
 }

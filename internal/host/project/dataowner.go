@@ -1,0 +1,121 @@
+package project
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/git"
+	"github.com/paws360/pawskind/internal/problem"
+)
+
+// dataOwner says which checkout has the data and the snapshots of a cluster. Its file is beside them, because a restore
+// exchanges their folders.
+type dataOwner struct {
+	Checkout string `json:"checkout"`
+	Folder   string `json:"folder"`
+	// Data is the data folder in which the file was written. It differs after that was moved or copied.
+	Data string `json:"data"`
+}
+
+func (c *Config) dataOwnerFile() string { return filepath.Join(c.DataDir, ".owner-"+c.Name+".json") }
+
+// HasStored reports whether there is data or a snapshot under the name of the cluster.
+func (c *Config) HasStored() bool {
+	return slices.ContainsFunc([]string{c.ClusterData(), filepath.Join(c.Snapshots(), c.Name)}, func(folder string) bool {
+		entries, err := os.ReadDir(folder)
+		return len(entries) > 0 || errors.Is(err, fs.ErrPermission)
+	})
+}
+
+// CheckDataOwner returns an error unless the data and the snapshots under the cluster's name are those of this
+// checkout, or there are none.
+func (c *Config) CheckDataOwner() error {
+	own, data := c.checkout(), Resolve(c.DataDir)
+	if own.Data.Folder == c.DataDir && own.Data.isUnmounted() && !confined.Exists(c.ClusterData()) {
+		return problem.New(problem.DataUnmounted, "the data is on the disk at %s, which is not mounted", own.Data.Disk).
+			Do("Mount it. If it is gone for good, create the empty folder %s", c.ClusterData())
+	}
+	if !c.HasStored() {
+		return nil
+	}
+	var owner dataOwner
+	_ = readJSON(c.dataOwnerFile(), &owner) // earlier releases wrote none
+	inside := Within(Resolve(c.Root), data)
+	if owner.Checkout == "" {
+		return c.checkEarlierData(own, inside)
+	}
+	h, found := CheckoutToken(owner.Checkout).Holder(owner.Folder)
+	switch {
+	case owner.Checkout == own.ID, inside && (!found || !SameFolder(owner.Data, data)):
+		return nil
+	case found:
+		return c.foreignData("the checkout in " + h.Folder)
+	}
+	return c.foreignData("a checkout that was in "+owner.Folder).
+		Do("Choose another name with --name. If that checkout is this one, delete %s", c.dataOwnerFile())
+}
+
+// checkEarlierData returns an error unless this checkout has made data that names no owner. Outside of its folder, the
+// proof is that it has the passwords, and not as a copy.
+func (c *Config) checkEarlierData(own checkoutState, inside bool) error {
+	var others []string
+	known := false
+	for _, k := range AllKnown() {
+		switch {
+		case !SameFolder(k.Data, c.ClusterData()):
+		case SameFolder(k.Folder, c.Root):
+			known = true
+		case !k.IsGone():
+			others = append(others, k.Folder)
+		}
+	}
+	switch {
+	case !known && len(others) > 0:
+		return c.foreignData("the checkout in " + slices.Min(others))
+	case inside, c.hasOwnSecrets() && (known || !own.Copied || c.Worktree != nil):
+		return nil
+	}
+	return c.foreignData("a checkout with other passwords").
+		Do("Choose another name with --name. If you do not need that data, delete it")
+}
+
+// hasOwnSecrets reports whether the project has a file of passwords that did not come with its repository.
+func (c *Config) hasOwnSecrets() bool {
+	tracked, _ := git.Command(context.Background(), c.Root, "ls-files", "--", LocalFolder+"/secrets.env").Output()
+	return confined.Exists(c.SecretsFile()) && len(tracked) == 0
+}
+
+func (c *Config) foreignData(owner string) *problem.Problem {
+	return problem.New(problem.OtherProject, "the data of %s in %s belongs to another project: %s",
+		c.Name, c.DataDir, owner).Do("Choose another name with --name, or another dataDir")
+}
+
+// KeepDataOwner notes that the data under the cluster's name is that of this checkout. The caller has checked that, and
+// the data folder exists.
+func (c *Config) KeepDataOwner() error {
+	if err := c.Prepare(); err != nil {
+		return err
+	}
+	var written dataOwner
+	_ = readJSON(c.dataOwnerFile(), &written) // there is none at first
+	owner := dataOwner{Checkout: c.ID(), Folder: Resolve(c.Root), Data: Resolve(c.DataDir)}
+	if owner == written {
+		return nil
+	}
+	if err := writeJSON(c.dataOwnerFile(), owner); err != nil {
+		return problem.New(problem.FileFailed, "cannot write %s", c.dataOwnerFile()).Because(err)
+	}
+	return nil
+}
+
+// ForgetDataOwner deletes that note once there is neither data nor a snapshot.
+func (c *Config) ForgetDataOwner() {
+	if !c.HasStored() {
+		_ = confined.Remove(c.dataOwnerFile()) // there need be none
+	}
+}
