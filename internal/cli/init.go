@@ -86,13 +86,21 @@ type InitResult struct {
 // Init writes pawskind.yaml for the application in a folder. It changes no pawskind.yaml that differs unless Force is
 // set, and no other file than .dockerignore.
 func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
-	found, err := plan.Find(ctx, folder, o.Name)
+	var found plan.Plan
+	var err error
+	find := func() { found, err = plan.Find(ctx, folder, o.Name) }
+	refused := consent.Survey(project.At(folder), find)
+	if len(refused) > 0 && (ui.Yes || err != nil) { // now with a question for each
+		refused = nil
+		find()
+	}
 	if err != nil {
 		return err
 	}
+	found.Stack.Notes = append(consent.NotRead(refused), found.Stack.Notes...)
 	result := InitResult{
 		File: filepath.Join(folder, project.File), State: InitPrinted, Compose: found.Draft.Compose,
-		Stack: withoutArguments(found.Stack), Wants: consent.OfFound(folder, found.Stack),
+		Stack: withoutArguments(found.Stack), Wants: consent.OfFound(folder, found.Stack, refused),
 	}
 	content := found.Draft.Render()
 	if ui.Format == Text {

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/spf13/cobra"
 
 	"github.com/paws360/pawskind/internal/host/project"
@@ -22,6 +24,8 @@ func Run(ctx context.Context, programVersion string, args []string) error {
 	r.ui.Interrupted = ctx.Done()
 	command := r.command()
 	command.SetArgs(args)
+	typed := slices.DeleteFunc(os.Environ(), func(entry string) bool { return !strings.HasPrefix(entry, "PAWSKIND_") })
+	defer consent.Guard(consent.Question{Confirm: r.ui.ConfirmLoss, Notify: r.ui.Note}, slices.Concat(args, typed))()
 	err := command.ExecuteContext(ctx)
 	var status problem.Status
 	if errors.As(err, &status) { // the command has printed why

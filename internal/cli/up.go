@@ -80,7 +80,7 @@ func (a *App) Up(ctx context.Context, o UpOptions) error {
 		}
 		return up.Up(ctx, a.Workspace, a.UI, o.Options)
 	}
-	preview, err := up.DryRun(ctx, a.Workspace, o.Options)
+	preview, err := up.DryRun(ctx, a.Workspace, o.Options, a.Yes)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/project"
+
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/host/confined"
 )
@@ -69,7 +71,11 @@ func isDumpFolder(path string) bool {
 // openDump opens a file, or a folder as a tar archive, and returns its size.
 func openDump(path string) (in io.ReadCloser, size int64, err error) {
 	if !isDumpFolder(path) {
-		file, err := confined.Open(path)
+		open := confined.Open
+		if strings.Contains(absolute(path), "/"+project.LocalFolder+"/backups/") { // no service gets these
+			open = confined.OpenOwn
+		}
+		file, err := open(path)
 		if err != nil {
 			return nil, 0, err
 		}

@@ -94,7 +94,7 @@ func (k Keeper) withRedis(ctx context.Context, folder string, do func(*scratch.R
 }
 
 func withFile(folder, name string, do func(io.Reader) error) error {
-	file, err := confined.Open(filepath.Join(folder, name))
+	file, err := confined.OpenOwn(filepath.Join(folder, name))
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ const ownerFile = ".branch"
 
 // ownerOf returns the branch that the data in a folder belongs to, or nothing.
 func (k Keeper) ownerOf(data string) string {
-	content, _ := confined.ReadFile(filepath.Join(data, k.Config.Namespace, ownerFile)) // without the hook, there is none
+	content, _ := confined.ReadOwn(filepath.Join(data, k.Config.Namespace, ownerFile)) // without the hook, there is none
 	return strings.TrimSpace(string(content))
 }
 

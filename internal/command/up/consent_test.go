@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/consent"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -33,6 +35,7 @@ func newClone(t *testing.T, files map[string]string) clone {
 	top := project.Resolve(t.TempDir())
 	t.Setenv("HOME", filepath.Join(top, "user"))
 	t.Setenv("XDG_CONFIG_HOME", "")
+	t.Cleanup(consent.Guard(consent.Question{Confirm: errors.New, Notify: t.Logf}, nil))
 	c := clone{t, filepath.Join(top, "shop"), filepath.Join(top, "home")}
 	c.write(map[string]string{"../home/key": "A=1\n", project.File: "compose: compose.yaml\n"})
 	c.write(files)
@@ -62,7 +65,7 @@ func (c clone) open(flags map[string]string) *workspace.Workspace {
 }
 
 func (c clone) preview() *Preview {
-	p, err := DryRun(c.t.Context(), c.open(nil), Options{})
+	p, err := DryRun(c.t.Context(), c.open(nil), Options{}, false)
 	require.NoError(c.t, err)
 	return p
 }

@@ -52,6 +52,7 @@ func NewPreview(w *workspace.Workspace) (*Preview, error) {
 		return nil, fmt.Errorf("write the environment: %w", err)
 	}
 	p := &Preview{Variables: map[string][]string{}, Notes: stack.Notes, Addresses: w.Addresses(env), YAML: text}
+	p.Notes = append(consent.NotRead(w.Config.Refused), p.Notes...)
 	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(stack, env)
 	if stack.Postgres != nil {
 		for _, script := range stack.Postgres.InitScripts {

@@ -1,8 +1,11 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"errors"
+
+	"github.com/paws360/pawskind/internal/host/consent"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/composebridge"
@@ -72,7 +75,7 @@ func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error
 		return err
 	}
 	defer unlock()
-	env, err := w.Desired()
+	env, err := w.AskToRead(ctx, user.ConfirmLoss)
 	if err != nil {
 		return err
 	}
@@ -95,12 +98,18 @@ func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error
 	return err
 }
 
-// DryRun returns what Up would run with these options, and starts nothing.
-func DryRun(ctx context.Context, w *workspace.Workspace, o Options) (*Preview, error) {
+// DryRun returns what Up would run with these options, and starts nothing. It reads files beyond the project's folder
+// only if the user has agreed, or does so now.
+func DryRun(ctx context.Context, w *workspace.Workspace, o Options, agrees bool) (*Preview, error) {
 	if err := o.choose(ctx, w); err != nil {
 		return nil, err
 	}
-	return NewPreview(w)
+	if agrees {
+		if _, err := w.AskToRead(ctx, func(string) error { return nil }, consent.File); err != nil {
+			return nil, err
+		}
+	}
+	return NewPreview(&workspace.Workspace{Config: cmp.Or(w.Config.Provisional, w.Config)})
 }
 
 // Again returns the options that start the running environment again with all that it has.

@@ -1,6 +1,6 @@
 // Package confined has the functions of package os for the files of a project, whose links a cloned repository chooses.
-// Through os.Root, a change stays in the project's folder, and all access to its local folder stays in that. A link to
-// a file elsewhere can be read, and is noted for the user's consent. Other paths are passed on as they are.
+// Through os.Root, a change stays in the project's folder, and all access to its local folder stays in that. Changes
+// of other paths are passed on as they are. Every read passes the Gate, unless pawskind has chosen the path itself.
 package confined
 
 import (
@@ -20,13 +20,14 @@ import (
 // Local is the folder of generated files in a project.
 const Local = ".local"
 
-// known has the folders of the projects that this process has loaded, and the files elsewhere that their links led to.
+// known has the folders of the projects that this process has loaded, and what decides on reads.
 var known struct {
 	sync.Mutex
 	projects []string
 	// moved are the links with which the user has moved a local folder or its data.
-	moved    []string
-	followed map[string][]string
+	moved   []string
+	gate    Gate
+	trusted []string
 }
 
 // Add confines all later access to the absolute folder of a project.
@@ -59,14 +60,6 @@ func linksOfUser(project string) (links []string) {
 		links = append(links, name)
 	}
 	return links
-}
-
-// Followed returns the files outside of a project that were read through its links.
-func Followed(project string) []string {
-	real, _ := filepath.EvalSymlinks(project)
-	known.Lock()
-	defer known.Unlock()
-	return slices.Clone(known.followed[real])
 }
 
 // place is a path below a project.

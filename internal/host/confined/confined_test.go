@@ -1,6 +1,7 @@
 package confined
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -76,13 +77,15 @@ func TestLocalFolder_KeepsItsFilesApart(t *testing.T) {
 	require.ErrorContains(t, err, project)
 }
 
-func TestReadFile_NotesALinkToElsewhere(t *testing.T) {
-	project, elsewhere := linked(t, map[string]string{"redis.conf": "../home/file"})
-	require.Empty(t, Followed(project))
-	content, err := ReadFile(filepath.Join(project, "redis.conf"))
-	require.NoError(t, err)
-	require.Equal(t, "mine", string(content))
-	require.Equal(t, []string{filepath.Join(elsewhere, "file")}, Followed(project))
+func TestReadFile_PassesTheGate(t *testing.T) {
+	project, _ := linked(t, map[string]string{"redis.conf": "../home/file"})
+	defer SetGate(nil)
+	for answer, want := range map[error]string{nil: "mine", ErrSkipped: "", fs.ErrPermission: ""} {
+		SetGate(func(string) error { return answer })
+		content, err := ReadFile(filepath.Join(project, "redis.conf"))
+		require.Equal(t, errors.Is(answer, fs.ErrPermission), err != nil)
+		require.Equal(t, want, string(content))
+	}
 	found, err := Glob(project, "*.conf")
 	require.NoError(t, err)
 	require.Len(t, found, 1, "the name of the folder is no pattern")

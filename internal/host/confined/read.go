@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 )
@@ -20,42 +19,40 @@ const (
 	MaxData = 2 << 30
 )
 
-// Open is os.Open. In a project, it does not wait for the writer of a pipe.
+// Open is os.Open for a file that the Gate allows. In a project, it does not wait for the writer of a pipe.
 func Open(path string) (*os.File, error) {
+	path = filepath.Clean(path) // as it is opened
+	switch err := Check(path); {
+	case errors.Is(err, ErrSkipped):
+		return os.Open(os.DevNull)
+	case err != nil:
+		return nil, err
+	}
+	return OpenOwn(path)
+}
+
+// OpenOwn is Open for a file of pawskind or of this machine, whose path no file of a project chooses.
+func OpenOwn(path string) (*os.File, error) {
 	const flags = os.O_RDONLY | syscall.O_NONBLOCK
 	file, err := in(path, func(root *os.Root, inner string) (*os.File, error) { return root.OpenFile(inner, flags, 0) },
 		func() (*os.File, error) { return os.Open(path) })
 	if p, _ := locate(path); errors.Is(err, errLink) && !p.local {
-		if path, err = p.follow(); err == nil {
-			return os.OpenFile(path, flags, 0)
-		}
+		return os.OpenFile(path, flags, 0)
 	}
 	return file, err
 }
 
-// follow returns the file that a link leads to, and notes it if it is outside of the project.
-func (p place) follow() (string, error) {
-	target, err := filepath.EvalSymlinks(filepath.Join(p.project, p.inner))
-	project, _ := filepath.EvalSymlinks(p.project) // it was opened
-	known.Lock()
-	defer known.Unlock()
-	if err == nil && !strings.HasPrefix(target, project+"/") && !slices.Contains(known.followed[project], target) {
-		if known.followed == nil {
-			known.followed = map[string][]string{}
-		}
-		known.followed[project] = append(known.followed[project], target)
-	}
-	return target, err
-}
-
 // ReadFile is os.ReadFile for up to MaxFile bytes.
-func ReadFile(path string) ([]byte, error) { return read(path, MaxFile) }
+func ReadFile(path string) ([]byte, error) { return read(Open, path, MaxFile) }
 
 // ReadData is os.ReadFile for up to MaxData bytes.
-func ReadData(path string) ([]byte, error) { return read(path, MaxData) }
+func ReadData(path string) ([]byte, error) { return read(Open, path, MaxData) }
 
-func read(path string, limit int64) ([]byte, error) {
-	file, err := Open(path)
+// ReadOwn is ReadFile with OpenOwn.
+func ReadOwn(path string) ([]byte, error) { return read(OpenOwn, path, MaxFile) }
+
+func read(open func(string) (*os.File, error), path string, limit int64) ([]byte, error) {
+	file, err := open(path)
 	if err != nil {
 		return nil, err
 	}

@@ -101,7 +101,11 @@ func MkdirTemp(folder, pattern string) (string, error) {
 	if err := checkFolder(folder); err != nil {
 		return "", err
 	}
-	return os.MkdirTemp(folder, pattern)
+	made, err := os.MkdirTemp(folder, pattern)
+	if err == nil {
+		Trust(made)
+	}
+	return made, err
 }
 
 // checkFolder returns an error if the way to the files of a folder leads out.

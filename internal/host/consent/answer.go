@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -25,6 +26,9 @@ type answer struct {
 	earlier string
 }
 
+// unstored has the answers that count only for this command, by the folders of their projects.
+var unstored sync.Map
+
 func answerFile(name string) (string, error) {
 	folder, err := os.UserConfigDir()
 	return filepath.Join(folder, "pawskind", "consent", name+".json"), err
@@ -32,9 +36,13 @@ func answerFile(name string) (string, error) {
 
 // readAnswer returns the stored answer. One that is missing or cannot be read agrees to nothing.
 func readAnswer(c *project.Config) (a answer) {
+	if agreed, found := unstored.Load(c.Root); found {
+		a.Agreed, _ = agreed.([]Want)
+		return a
+	}
 	read := func(name string) (file string, found bool) {
 		file, err := answerFile(name)
-		content, failed := confined.ReadFile(file)
+		content, failed := confined.ReadOwn(file)
 		return file, errors.Join(err, failed) == nil && json.Unmarshal(content, &a) == nil
 	}
 	if id := c.ID(); id != "" {

@@ -37,6 +37,7 @@ func (q Question) Ask(c *project.Config) (Grant, error) {
 	agreed := slices.Concat(stored.Agreed, added)
 	if len(added) > 0 || stored.earlier != "" {
 		if err := stored.replace(c, agreed); err != nil {
+			unstored.Store(c.Root, agreed)
 			q.Notify("Your answer cannot be stored, so the next start asks again: %s", err)
 		}
 	}

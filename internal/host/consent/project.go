@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/confined"
@@ -27,7 +28,7 @@ func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
 	return List(Facts{
 		Own: repositoryOf(project.Resolve(c.Root)), Stack: stack, Apps: env.Spec.Apps, Resolve: project.Resolve,
 		Bind: byFile("bind", c.Bind), DataDir: dataDir,
-		Files: append(confined.Followed(c.Root), byFile("auditPolicy", c.AuditPolicy)),
+		Files: append(slices.Clone(c.Refused), byFile("auditPolicy", c.AuditPolicy)),
 	})
 }
 
@@ -52,10 +53,10 @@ func sqlFiles(apps []project.App) (list []project.Read) {
 	return list
 }
 
-// OfFound returns what a stack wants that no pawskind.yaml changes yet.
-func OfFound(root string, stack project.Stack) []Want {
+// OfFound returns what a stack wants that no pawskind.yaml changes yet, with the files of a Survey.
+func OfFound(root string, stack project.Stack, refused []string) []Want {
 	return List(Facts{
-		Own: repositoryOf(project.Resolve(root)), Stack: stack, Files: confined.Followed(root), Resolve: project.Resolve,
+		Own: repositoryOf(project.Resolve(root)), Stack: stack, Files: refused, Resolve: project.Resolve,
 	})
 }
 
@@ -75,4 +76,14 @@ func repositoryOf(root string) string {
 // isUsual reports whether the data is in its usual folder. A link of the user can lead that to another disk.
 func isUsual(c *project.Config) bool {
 	return c.DataDir == filepath.Join(c.Local(), "data") && confined.IsOwn(c.DataDir)
+}
+
+// NotRead returns a note for each file that a Survey has left out.
+func NotRead(refused []string) (notes []project.Note) {
+	for _, file := range refused {
+		notes = append(notes, project.Note{
+			Text: file + " is outside of the project, so it counts as empty here. To read it, add --yes",
+		})
+	}
+	return notes
 }

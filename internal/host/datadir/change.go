@@ -109,7 +109,7 @@ func (p Place) apply(ctx context.Context, c change) error {
 
 // withJournal calls do while no other command uses the journal.
 func (p Place) withJournal(do func(journal string) error) error {
-	folder, err := confined.Open(p.Folder)
+	folder, err := confined.OpenOwn(p.Folder)
 	if err != nil {
 		return err
 	}
@@ -202,7 +202,7 @@ func swapByRename(a, b string) error {
 }
 
 func readJSON(file string, value any) (found bool, err error) {
-	content, err := confined.ReadFile(file)
+	content, err := confined.ReadOwn(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	}

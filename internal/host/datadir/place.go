@@ -92,7 +92,7 @@ func (p Place) CopyDescriptions(from, to string) error {
 		if entry.IsDir() {
 			return confined.MkdirAll(filepath.Join(to, name), 0o700)
 		}
-		content, err := confined.ReadFile(filepath.Join(from, name))
+		content, err := confined.ReadOwn(filepath.Join(from, name))
 		if err != nil {
 			return err
 		}

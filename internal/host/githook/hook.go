@@ -69,7 +69,7 @@ func (h Hook) find(ctx context.Context, folder string) (file string, present boo
 		hooks = filepath.Join(repo, hooks)
 	}
 	file = filepath.Join(hooks, h.event)
-	content, err := confined.ReadFile(file)
+	content, err := confined.ReadOwn(file)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", false, problem.New(problem.FileFailed, "cannot read %s", file).Because(err)
 	}

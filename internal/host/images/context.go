@@ -47,7 +47,7 @@ func (f file) open() (io.ReadCloser, int64, error) {
 	if f.path == "" {
 		return io.NopCloser(bytes.NewReader(f.content)), int64(len(f.content)), nil
 	}
-	in, err := confined.Open(f.path)
+	in, err := confined.OpenOwn(f.path)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -157,7 +157,7 @@ func (i Image) recipe(root string) ([]byte, error) {
 	if i.Recipe != nil {
 		return i.Recipe, nil
 	}
-	text, err := confined.ReadFile(i.dockerfile(root))
+	text, err := confined.ReadOwn(i.dockerfile(root))
 	if err != nil {
 		return nil, fmt.Errorf("read the Dockerfile of %s: %w", i.Name, err)
 	}
@@ -265,7 +265,7 @@ func addFile(archive *tar.Writer, f file) error {
 func CABundle() ([]byte, error) {
 	for _, variable := range []string{"SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS", "CURL_CA_BUNDLE"} {
 		if path := os.Getenv(variable); path != "" {
-			content, err := confined.ReadFile(path)
+			content, err := confined.ReadOwn(path)
 			if err != nil {
 				return nil, fmt.Errorf("read the CA bundle of %s: %w", variable, err)
 			}

@@ -28,7 +28,7 @@ func (b *Builder) Push(ctx context.Context, image Status, registry string) (stri
 
 // published returns the references of published images by the references that they have here.
 func published(root string) (map[string]string, error) {
-	content, err := confined.ReadFile(filepath.Join(root, publishedFile))
+	content, err := confined.ReadOwn(filepath.Join(root, publishedFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}

@@ -56,7 +56,7 @@ func New(config *project.Config, e *engine.Engine) *Scripts {
 
 // Pending reports whether the scripts have to run, and names those that are newer than the data.
 func (s *Scripts) Pending() (run bool, changed []string, err error) {
-	content, err := confined.ReadData(s.record)
+	content, err := confined.ReadOwn(s.record)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && !s.filled:
 		return true, nil, nil

@@ -54,7 +54,7 @@ func (c *Config) checkout() (own checkoutState) {
 
 // keepID gives the checkout an ID if it has none, and notes where it is.
 func (c *Config) keepID() error {
-	folder, err := confined.Open(c.Local())
+	folder, err := confined.OpenOwn(c.Local())
 	if err != nil {
 		return problem.New(problem.FileFailed, "cannot open %s", c.Local()).Because(err)
 	}

@@ -72,6 +72,10 @@ type Config struct {
 	Stack Stack
 	// Unread is why the project's files cannot be read. Commands that do not need them work all the same.
 	Unread error
+	// Refused are files beyond the project's folder that were not read, because the user has not agreed yet. Unread is
+	// set then. Provisional is the configuration as if they were empty, or nil if that cannot be read.
+	Refused     []string
+	Provisional *Config
 	// settings is the configuration before With, or nil.
 	settings *Config
 	// Spec is merged into the spec of the PawsEnvironment.
@@ -173,7 +177,8 @@ func (c *Config) Context() string { return "kind-" + c.Name }
 // EnvironmentName is the name of the PawsEnvironment.
 const EnvironmentName = "paws360"
 
-func defaults(root string) *Config {
+// At returns the default settings for a folder.
+func At(root string) *Config {
 	return &Config{
 		Name: "pawskind", Provider: "auto", Nodes: 1, Profile: ProfileFull, Namespace: "paws360",
 		Bind:    "127.0.0.1",

@@ -94,7 +94,7 @@ func AllKnown() (list []Known) {
 	files, _ := confined.Glob(filepath.Join(folder, "pawskind", "environments"), "*.json")
 	for _, file := range files {
 		var k Known
-		if content, err := confined.ReadFile(file); err == nil && json.Unmarshal(content, &k) == nil {
+		if content, err := confined.ReadOwn(file); err == nil && json.Unmarshal(content, &k) == nil {
 			list = append(list, k)
 		}
 	}

@@ -43,10 +43,14 @@ func Load(workingFolder string, env map[string]string, flags map[string]string) 
 		root = filepath.Dir(file)
 	}
 	confined.Add(root)
-	l := loader{config: defaults(root)}
+	l := loader{config: At(root)}
 	l.config.File = file
 	if file != "" {
-		content, err := confined.ReadFile(file)
+		read := confined.ReadOwn
+		if _, err := os.Readlink(file); err == nil {
+			read = confined.ReadFile
+		}
+		content, err := read(file)
 		if err != nil {
 			return nil, problem.New(problem.ConfigInvalid, "cannot read %s", file).Because(err)
 		}
@@ -271,7 +275,7 @@ func (c *Config) complete() error {
 		}
 	}
 	if c.AuditPolicy != "" {
-		if _, err := confined.ReadFile(c.AuditPolicy); err != nil {
+		if _, err := os.Stat(c.AuditPolicy); err != nil {
 			return problem.New(problem.ConfigInvalid, "auditPolicy names a file that cannot be read").Because(err)
 		}
 	}

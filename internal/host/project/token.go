@@ -112,7 +112,7 @@ func SameFolder(a, b string) bool {
 }
 
 func readJSON(file string, value any) error {
-	content, err := confined.ReadFile(file)
+	content, err := confined.ReadOwn(file)
 	if err != nil {
 		return err
 	}

@@ -35,7 +35,7 @@ func findWorktree(root string) *Worktree {
 		if !info.Mode().IsRegular() {
 			return nil
 		}
-		content, _ := confined.ReadFile(filepath.Join(top, ".git"))
+		content, _ := confined.ReadOwn(filepath.Join(top, ".git"))
 		folder := strings.TrimSpace(strings.TrimPrefix(string(content), "gitdir:"))
 		if !filepath.IsAbs(folder) {
 			folder = filepath.Join(top, folder)
@@ -128,7 +128,7 @@ func (c *Config) hasRunInsteadOf(own string) bool {
 
 // hasSecretsOfFirst reports whether a linked worktree has the passwords of the main one.
 func (c *Config) hasSecretsOfFirst() bool {
-	own, err := confined.ReadFile(c.SecretsFile())
+	own, err := confined.ReadOwn(c.SecretsFile())
 	if err != nil {
 		return false
 	}
@@ -136,7 +136,7 @@ func (c *Config) hasSecretsOfFirst() bool {
 	if w == nil || w.First == "" {
 		return false
 	}
-	first, _ := confined.ReadFile((&Config{Root: w.First}).SecretsFile()) // it need not have any
+	first, _ := confined.ReadOwn((&Config{Root: w.First}).SecretsFile()) // it need not have any
 	return bytes.Equal(own, first)
 }
 

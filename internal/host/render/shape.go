@@ -96,7 +96,7 @@ func SetPostgres(root, namespace, version string) error {
 // savedShape returns the shape of the data of an earlier start. It is empty without any.
 func savedShape(root, namespace string) shape {
 	var saved shape
-	content, err := confined.ReadFile(shapeFile(root, namespace))
+	content, err := confined.ReadOwn(shapeFile(root, namespace))
 	if err == nil && json.Unmarshal(content, &saved) != nil {
 		return shape{}
 	}
@@ -131,7 +131,7 @@ func HasRun(root, namespace string) bool { return savedShape(root, namespace).Po
 
 // CheckShape returns an error if the environment cannot start on the data of an earlier cluster.
 func CheckShape(root string, env *v1alpha1.PawsEnvironment) error {
-	content, err := confined.ReadFile(shapeFile(root, env.Namespace))
+	content, err := confined.ReadOwn(shapeFile(root, env.Namespace))
 	if err != nil {
 		return nil //nolint:nilerr // there is no data yet
 	}

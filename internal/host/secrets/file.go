@@ -62,7 +62,7 @@ func tracked(file string) bool {
 }
 
 func read(file string) ([]byte, error) {
-	content, err := confined.ReadFile(file)
+	content, err := confined.ReadOwn(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}

@@ -56,7 +56,7 @@ func Template() string {
 // WriteTemplate writes the template to the folder of the secrets if it is missing or outdated.
 func WriteTemplate(file string) error {
 	name := filepath.Join(filepath.Dir(file), "secrets.env.template")
-	if old, err := confined.ReadFile(name); err == nil && string(old) == Template() {
+	if old, err := confined.ReadOwn(name); err == nil && string(old) == Template() {
 		return nil
 	}
 	return write(name, []byte(Template()))

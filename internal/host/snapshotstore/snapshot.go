@@ -92,7 +92,7 @@ func (s Store) List() ([]Snapshot, error) {
 	list := []Snapshot{}
 	for _, entry := range entries {
 		var one Snapshot
-		content, err := confined.ReadFile(s.description(entry.Name()))
+		content, err := confined.ReadOwn(s.description(entry.Name()))
 		if err == nil && json.Unmarshal(content, &one) == nil && one.Name == entry.Name() && one.Name != Temporary {
 			list = append(list, one)
 		}

@@ -1,9 +1,12 @@
 package workspace
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/api/v1alpha1"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
@@ -17,14 +20,48 @@ import (
 func (w *Workspace) AskConsent(ctx context.Context, confirm func(string) error, only ...consent.Kind) (
 	consent.Grant, error,
 ) {
-	env, err := w.Desired()
-	if err != nil {
-		return consent.Grant{}, err
+	for {
+		wants, err := w.wants()
+		if err != nil {
+			return consent.Grant{}, err
+		}
+		refused := w.Config.Refused
+		grant, err := w.AskFor(ctx, confirm, slices.DeleteFunc(wants, func(want consent.Want) bool {
+			isNeeded := slices.ContainsFunc(refused, func(file string) bool { return project.Within(want.What, file) })
+			return len(only) > 0 && !slices.Contains(only, want.Kind) && !isNeeded
+		}))
+		if err != nil || len(refused) == 0 {
+			return grant, err
+		}
+		if w.Load(ctx, w.Config); slices.Equal(refused, w.Config.Refused) { // otherwise these files can ask for more
+			return grant, w.Config.Unread
+		}
 	}
-	wants := slices.DeleteFunc(consent.Of(w.Config, env), func(want consent.Want) bool {
-		return len(only) > 0 && !slices.Contains(only, want.Kind)
-	})
-	return w.AskFor(ctx, confirm, wants)
+}
+
+// wants returns what the project wants, as far as its files could be read.
+func (w *Workspace) wants() ([]consent.Want, error) {
+	c := cmp.Or(w.Config.Provisional, w.Config)
+	env, err := (&Workspace{Config: c}).Desired()
+	if err != nil && len(c.Refused) > 0 {
+		return consent.OfFound(c.Root, project.Stack{}, c.Refused), nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return consent.Of(c, env), nil
+}
+
+// AskToRead returns the project's environment like Desired. If that needs files elsewhere, it asks like AskConsent.
+func (w *Workspace) AskToRead(ctx context.Context, confirm func(string) error, only ...consent.Kind) (
+	*v1alpha1.PawsEnvironment, error,
+) {
+	if len(w.Config.Refused) > 0 {
+		if _, err := w.AskConsent(ctx, confirm, only...); err != nil {
+			return nil, err
+		}
+	}
+	return w.Desired()
 }
 
 // AskFor asks once for some wants.

@@ -3,9 +3,14 @@ package workspace
 import (
 	"cmp"
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/project"
@@ -39,11 +44,24 @@ func (w *Workspace) Desired() (*v1alpha1.PawsEnvironment, error) {
 
 // Read returns the settings with what the project's files declare. It has to fit the data in the folder.
 func Read(ctx context.Context, settings *project.Config, data string) *project.Config {
-	stack, err := readStack(ctx, settings.WithoutStack(), data)
+	var stack project.Stack
+	var err error
+	refused := consent.Survey(settings, func() { stack, err = readStack(ctx, settings.WithoutStack(), data) })
 	if err != nil {
 		stack = project.Stack{}
 	}
-	return settings.With(stack, err)
+	if len(refused) == 0 {
+		return settings.With(stack, err)
+	}
+	config := settings.With(project.Stack{}, problem.New(problem.NotConfirmed,
+		"the project reads %s, and you have not agreed to that", strings.Join(refused, ", ")).
+		Do("Run pawskind up, which asks. With --yes, a dry run reads it, too"))
+	config.Refused = refused
+	if err == nil {
+		config.Provisional = settings.With(stack, nil)
+		config.Provisional.Refused = refused
+	}
+	return config
 }
 
 func readStack(ctx context.Context, config *project.Config, data string) (project.Stack, error) {
@@ -112,7 +130,8 @@ func completeKind(app *project.App) error {
 		app.Kind = project.KindImage
 		return nil
 	}
-	if _, err := os.Stat(filepath.Join(app.Path, cmp.Or(app.Dockerfile, "Dockerfile"))); err == nil {
+	_, err := os.Stat(filepath.Join(app.Path, cmp.Or(app.Dockerfile, "Dockerfile")))
+	if err == nil || errors.Is(confined.Check(app.Path), confined.ErrSkipped) { // it is read again after the question
 		app.Kind = project.KindDockerfile
 		return nil
 	}

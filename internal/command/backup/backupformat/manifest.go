@@ -135,7 +135,7 @@ func (m Manifest) Bytes() (bytes int64) {
 // Read reads the manifest of a folder. It does not read the other files.
 func Read(folder string) (Manifest, error) {
 	var m Manifest
-	content, err := confined.ReadFile(filepath.Join(folder, manifestFile))
+	content, err := confined.ReadOwn(filepath.Join(folder, manifestFile))
 	if err != nil {
 		return m, err
 	}
@@ -156,7 +156,7 @@ func (m Manifest) Roles(folder string) (string, error) {
 	if m.Format < format {
 		return m.rolesOfFormat1(), nil
 	}
-	content, err := confined.ReadFile(filepath.Join(folder, RolesFile))
+	content, err := confined.ReadOwn(filepath.Join(folder, RolesFile))
 	return string(content), err
 }
 
@@ -184,7 +184,7 @@ func (m Manifest) Check(folder string) error {
 
 // Sum returns the size and the checksum of a file.
 func Sum(folder, name string) (File, error) {
-	content, err := confined.Open(filepath.Join(folder, name))
+	content, err := confined.OpenOwn(filepath.Join(folder, name))
 	if err != nil {
 		return File{}, err
 	}

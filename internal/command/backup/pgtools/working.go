@@ -87,7 +87,7 @@ func NoteStaged(c *project.Config, roles []string) error {
 
 // ReadStaged returns the roles of that note, if the present data has one.
 func ReadStaged(c *project.Config) (roles []string, found bool) {
-	content, err := confined.ReadFile(stagedFile(c))
+	content, err := confined.ReadOwn(stagedFile(c))
 	found = err == nil && json.Unmarshal(content, &roles) == nil
 	return roles, found
 }

@@ -44,10 +44,16 @@ func (a All) apps(ctx context.Context, own *images.Builder) (*Builder, error) {
 }
 
 func (a All) askToRead(ctx context.Context) (consent.Grant, error) {
-	return a.AskConsent(ctx, func(question string) error {
-		a.Clear()
-		return a.Confirm(question)
-	}, consent.Build, consent.File)
+	return a.AskConsent(ctx, a.confirm, consent.Build, consent.File)
+}
+
+func (a All) desired(ctx context.Context) (*v1alpha1.PawsEnvironment, error) {
+	return a.AskToRead(ctx, a.confirm, consent.Build, consent.File)
+}
+
+func (a All) confirm(question string) error {
+	a.Clear()
+	return a.Confirm(question)
 }
 
 // ensureApps builds the missing images of all apps.
@@ -91,7 +97,7 @@ func (a All) Build(ctx context.Context, names []string, force bool) error {
 				names = append(names, image.Name)
 			}
 		}
-		env, err := a.Desired()
+		env, err := a.desired(ctx)
 		if err != nil {
 			return err
 		}
@@ -131,7 +137,7 @@ func (a All) buildApps(
 	if !slices.ContainsFunc(names, isApp) {
 		return nil, names, nil
 	}
-	env, err := a.Desired()
+	env, err := a.desired(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -163,7 +169,7 @@ func (a All) Load(ctx context.Context) error {
 	if cluster.StateOf(nodes) != cluster.Running {
 		return problem.New(problem.ClusterStopped, "the cluster %s is %s", a.Config.Name, cluster.StateOf(nodes))
 	}
-	env, err := a.Desired()
+	env, err := a.desired(ctx)
 	if err != nil {
 		return err
 	}

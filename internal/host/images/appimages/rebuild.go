@@ -20,7 +20,7 @@ const rollout = 20 * time.Second
 func (a All) Rebuild(
 	ctx context.Context, client *kube.Client, env *v1alpha1.PawsEnvironment, name string,
 ) error {
-	desired, err := a.Desired()
+	desired, err := a.desired(ctx)
 	if err != nil {
 		return err
 	}

@@ -27,13 +27,13 @@ func hostBundle() ([]byte, error) {
 		return nil, err
 	}
 	if bundle == nil {
-		bundle, _ = confined.ReadFile(systemBundle)
+		bundle, _ = confined.ReadOwn(systemBundle)
 	}
 	public := map[string]bool{}
 	for _, list := range publicLists {
 		_ = filepath.WalkDir(list, func(file string, entry fs.DirEntry, err error) error {
 			if err == nil && !entry.IsDir() {
-				content, _ := confined.ReadFile(file)
+				content, _ := confined.ReadOwn(file)
 				for _, certificate := range certificates(content) {
 					public[string(certificate)] = true
 				}

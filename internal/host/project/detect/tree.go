@@ -193,13 +193,13 @@ func (i *ignore) matches(name string, folder bool) bool {
 // readIndex returns the paths that git tracks. An index that cannot be read has none.
 func readIndex(top string) []string {
 	folder := filepath.Join(top, ".git")
-	if link, err := confined.ReadFile(folder); err == nil { // a worktree or submodule
+	if link, err := confined.ReadOwn(folder); err == nil { // a worktree or submodule
 		folder = strings.TrimSpace(strings.TrimPrefix(string(link), "gitdir:"))
 		if !filepath.IsAbs(folder) {
 			folder = filepath.Join(top, folder)
 		}
 	}
-	content, err := confined.ReadFile(filepath.Join(folder, "index"))
+	content, err := confined.ReadOwn(filepath.Join(folder, "index"))
 	if err != nil {
 		return nil
 	}
