@@ -15,9 +15,9 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/paws360/pawskind/internal/command/ci/mask"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 

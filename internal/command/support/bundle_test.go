@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/paws360/pawskind/internal/command/ci/mask"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 func TestBundle_HidesSecrets(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/cache"
-	"github.com/paws360/pawskind/internal/command/ci/mask"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 

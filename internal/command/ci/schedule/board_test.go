@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/ci"
-	"github.com/paws360/pawskind/internal/command/ci/mask"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 func keys(jobs []*leg) []string {

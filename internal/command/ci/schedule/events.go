@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/ci"
-	"github.com/paws360/pawskind/internal/command/ci/mask"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // maxDelay is how long a line is held back if it could be the beginning of a secret that continues

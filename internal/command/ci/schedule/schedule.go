@@ -13,7 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/cache"
-	"github.com/paws360/pawskind/internal/command/ci/mask"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // Settings are what the user of a run decides.

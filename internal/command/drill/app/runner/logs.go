@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"time"
 
-	"github.com/paws360/pawskind/internal/command/ci/mask"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 var password = regexp.MustCompile(

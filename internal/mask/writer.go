@@ -5,8 +5,8 @@ import (
 	"sync"
 )
 
-// Writer masks a stream. It holds back what could be the beginning of a value until the next Write
-// or Flush.
+// Writer masks the known values in a stream. It holds back what could be the beginning of a value until the next
+// Write or Flush.
 type Writer struct {
 	mu      sync.Mutex
 	set     *Set
@@ -45,10 +45,8 @@ func (w *Writer) push(text []byte, last bool) (err error) {
 // take removes as much of the pending text as is decided, all of it if last is set, and returns it masked. It replaces
 // overlapping matches together.
 func (w *Writer) take(last bool) (masked []byte) {
-	w.set.mu.RLock()
-	defer w.set.mu.RUnlock()
 	for ; len(w.pending) > 0; w.pending = w.pending[1:] {
-		end, undecided := w.set.matcher.longest(w.pending)
+		end, undecided := w.set.longest(w.pending)
 		if undecided && !last {
 			break
 		}
@@ -59,7 +57,7 @@ func (w *Writer) take(last bool) (masked []byte) {
 			masked = append(masked, b)
 		case !w.starred:
 			w.starred = true
-			masked = append(masked, stars...)
+			masked = append(masked, Stars...)
 		}
 		w.left = max(w.left-1, 0)
 	}

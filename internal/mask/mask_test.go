@@ -25,6 +25,9 @@ func TestText(t *testing.T) {
 		"lower-case hex":      {secret, "s3cr%26t%2fW%2brd", "***"},
 		"a space as plus":     {" lead ing", "+lead+ing", "***"},
 		"JSON":                {`pa"ss\word`, string(quoted), `"***"`},
+		"shell":               {"it's mine", `+ login 'it'\''s mine'`, "+ login '***'"},
+		"SQL":                 {"it's mine", "VALUES ('it''s mine')", "VALUES ('***')"},
+		"HTML":                {secret, "<p>s3cr&amp;t/W+rd</p>", "<p>***</p>"},
 		"base64":              {secret, base64.StdEncoding.EncodeToString([]byte(secret)), "***Q="},
 		"over two lines":      {"abcdefghij", "1 abcde\nfghij 2", "1 ***\n*** 2"},
 		"over CRLF":           {"abcdefghij", "1 abcde\r\nfghij 2", "1 ***\r\n*** 2"},
@@ -56,8 +59,8 @@ func TestText_MasksBase64AtEveryAlignment(t *testing.T) {
 		for _, encoding := range []*base64.Encoding{base64.StdEncoding, base64.RawURLEncoding} {
 			text := encoding.EncodeToString([]byte(before + "hunter2hunter2" + "@host"))
 			masked := s.Text(text)
-			require.Contains(t, masked, stars, before)
-			decoded, _ := base64.RawStdEncoding.DecodeString(strings.Split(masked, stars)[0])
+			require.Contains(t, masked, Stars, before)
+			decoded, _ := base64.RawStdEncoding.DecodeString(strings.Split(masked, Stars)[0])
 			require.NotContains(t, string(decoded), "hunter")
 		}
 	}
@@ -118,7 +121,9 @@ func FuzzWriter(f *testing.F) {
 			rest, cuts = rest[n:], cuts>>1|cuts<<15
 		}
 		require.NoError(t, w.Flush())
-		require.Equal(t, s.Text(stream), out.String(), "cuts make no difference")
+		if !strings.Contains(stream, Ellipsis) {
+			require.Equal(t, s.Known(stream), out.String(), "cuts make no difference")
+		}
 		for _, value := range []string{one, two} {
 			value = strings.TrimRight(value, "\r\n")
 			// Masking itself writes stars and line ends.

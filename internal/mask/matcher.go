@@ -1,9 +1,6 @@
 package mask
 
-import (
-	"bytes"
-	"slices"
-)
+import "bytes"
 
 // matcher finds patterns in a text. It has them by the bytes with which they can begin there.
 type matcher [256][]string
@@ -14,9 +11,7 @@ func (m *matcher) add(pattern string) {
 		first = append(first, '+')
 	}
 	for _, b := range first {
-		if !slices.Contains(m[b], pattern) {
-			m[b] = append(m[b], pattern)
-		}
+		m[b] = append(m[b], pattern)
 	}
 }
 
