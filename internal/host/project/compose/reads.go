@@ -15,7 +15,6 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/stack/parity"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -60,9 +59,7 @@ func (r *reader) addReads(stack *project.Stack, services, named []string) {
 			})
 		}
 	}
-	for name, value := range r.project.Environment {
-		stack.Secrets = append(stack.Secrets, parity.SecretsIn(name, value)...)
-	}
+	stack.Secrets = r.secrets(services)
 }
 
 // checkReadable returns an error for a file that compose-go would read without end. One that is missing is its matter.
