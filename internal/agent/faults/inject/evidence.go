@@ -37,10 +37,16 @@ func (n *Node) socketsOf(uids []string, pods map[string]pod) map[string][]tap.So
 	return all
 }
 
+// maxCommandLine is how many bytes of a command line are reported.
+const maxCommandLine = 400
+
 func (n *Node) commandLine(pid int) string {
 	words, _ := os.ReadFile(n.procFile(pid, "cmdline")) // empty if the process has ended
 	text := strings.Join(strings.Fields(strings.ReplaceAll(string(words), "\x00", " ")), " ")
-	return strings.ToValidUTF8(text[:min(len(text), 400)], "")
+	if len(text) > maxCommandLine {
+		text = text[:maxCommandLine] + "…" // so that a report masks a secret that is cut here
+	}
+	return strings.ToValidUTF8(text, "")
 }
 
 // inspectTimeout limits the search of a pod's files.
