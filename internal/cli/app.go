@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"sync"
 
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -24,6 +25,10 @@ func New(ui *UI, config *project.Config, version string) *App {
 	w := &workspace.Workspace{Notify: ui.Note, Detail: detail}
 	if config != nil {
 		w.Load(context.Background(), config)
+	}
+	if config != nil && ui.hide == nil { // the dashboard loads the project again, for many requests at a time
+		loaded := *w // w.Config changes while other goroutines print
+		ui.hide = sync.OnceValue(loaded.Mask)
 	}
 	return &App{UI: ui, Workspace: w, Version: version}
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/githook"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/secrets"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -175,7 +176,7 @@ func pipelineOf(ctx context.Context, a *App) (*pipeline.Pipeline, error) {
 	}
 	return &pipeline.Pipeline{
 		Repo: repo, Store: store, State: filepath.Join(a.Config.Local(), "ci"), Version: a.Version,
-		Outputs: regularFiles(a.Out, a.Err),
+		Outputs: regularFiles(a.Out, a.Err), Mask: a.Mask,
 	}, a.Config.Prepare() // git must ignore the folder, or each run would count as a change
 }
 
@@ -204,6 +205,7 @@ func runWorkflow(ctx context.Context, a *App, p *pipeline.Pipeline, o CIOptions)
 		if plan, err = schedule.Selected(plan, o.Selection); err != nil {
 			return err
 		}
+		plan = mask.Apply(a.Mask(), plan).Value()
 		err = a.Show(plan, func(out io.Writer) { view.Plan(out, ciStyle(a.UI), *plan, o.DryRun) })
 		return cmp.Or(err, o.Refuse(plan.NotReproduced))
 	}

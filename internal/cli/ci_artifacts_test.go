@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/compare"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -28,7 +29,7 @@ func addRun(t *testing.T, app *App, conclusion ci.Conclusion) *artifacts.Run {
 	began := time.Now().Add(-time.Minute)
 	require.NoError(
 		t,
-		run.Save(
+		run.Save(mask.Apply(mask.New(),
 			ci.Result{
 				ID:         run.ID,
 				Workflow:   "ci",
@@ -39,7 +40,7 @@ func addRun(t *testing.T, app *App, conclusion ci.Conclusion) *artifacts.Run {
 					{Key: "build", Name: "build", Conclusion: conclusion, Started: began, Ended: began.Add(30 * time.Second)},
 				},
 			},
-		),
+		)),
 	)
 	return run
 }

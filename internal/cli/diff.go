@@ -96,7 +96,7 @@ func (a *App) Diff(ctx context.Context, o DiffOptions) error {
 	if err := a.showDiff(result, o.All); err != nil {
 		return err
 	}
-	return result.Problem()
+	return result.Value().Problem()
 }
 
 // ShowChange prints a change of pawskind.yaml.

@@ -12,6 +12,7 @@ import (
 	"github.com/owenrumney/go-sarif/v3/pkg/report"
 	"github.com/owenrumney/go-sarif/v3/pkg/report/v210/sarif"
 
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/logs"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -23,7 +24,8 @@ const (
 	GitHub = "github"
 )
 
-func (ui *UI) showDiff(r DiffResult, all bool) error {
+func (ui *UI) showDiff(masked mask.Masked[DiffResult], all bool) error {
+	r := masked.Value()
 	switch ui.Format {
 	case SARIF:
 		return writeSARIF(ui.Out, r)

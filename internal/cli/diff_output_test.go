@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/diff/comparison"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -35,7 +36,7 @@ func shown(t *testing.T, format string) string {
 	t.Helper()
 	var out bytes.Buffer
 	ui := &UI{Out: &out, Format: format}
-	require.NoError(t, ui.showDiff(exampleDiff(), false))
+	require.NoError(t, ui.showDiff(mask.Apply(mask.New(), exampleDiff()), false))
 	return out.String()
 }
 
@@ -111,7 +112,7 @@ func TestDiff_LeadsWithWhatWasNotRead(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var out bytes.Buffer
 			ui := &UI{Out: &out}
-			require.NoError(t, ui.showDiff(DiffResult{Report: c.report}, false))
+			require.NoError(t, ui.showDiff(mask.Apply(mask.New(), DiffResult{Report: c.report}), false))
 			lines := strings.Split(strings.TrimSpace(out.String()), "\n")
 			require.True(t, strings.HasPrefix(lines[0], c.first), out.String())
 			require.Contains(t, lines[1], c.second)

@@ -12,6 +12,7 @@ import (
 
 	appdrill "github.com/paws360/pawskind/internal/command/drill/app"
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
+	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/naming"
 )
@@ -69,14 +70,14 @@ func (a *App) DrillApp(ctx context.Context, o appdrill.Options) error {
 	if err != nil {
 		return err
 	}
-	if err := a.Show(outcome.Result, func(out io.Writer) { a.printAppDrill(out, outcome) }); err != nil {
+	if err := a.Show(outcome.Result.Value(), func(out io.Writer) { a.printAppDrill(out, outcome) }); err != nil {
 		return err
 	}
-	return errors.Join(outcome.Result.Problem(), outcome.Failed)
+	return errors.Join(outcome.Result.Value().Problem(), outcome.Failed)
 }
 
 func (ui *UI) printAppDrill(out io.Writer, outcome *appdrill.Outcome) {
-	outcome.Result.WriteText(out, ui.Symbol)
+	result.WriteText(out, outcome.Result, ui.Symbol)
 	_, _ = fmt.Fprintln(out)
 	for _, file := range outcome.Files {
 		_, _ = fmt.Fprintln(out, " ", project.Relative(file))

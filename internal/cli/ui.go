@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
@@ -47,6 +48,8 @@ type UI struct {
 	Interrupted <-chan struct{}
 	// Rename, if set, replaces the names of commands in messages. A kubectl plugin is called in another way.
 	Rename func(string) string
+	// hide, if set, returns the mask for messages.
+	hide func() *mask.Set
 }
 
 // NewUI returns the UI for the standard streams of this process.
@@ -88,6 +91,9 @@ func (ui *UI) Progress() *progress.Progress {
 func (ui *UI) message(text string) string {
 	if ui.Rename != nil {
 		text = ui.Rename(text)
+	}
+	if ui.hide != nil {
+		text = ui.hide().Known(text) // a remedy can have PASSWORD=VALUE, and the dashboard's link has a token
 	}
 	return plain(text) + "\n"
 }

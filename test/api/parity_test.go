@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -35,7 +36,7 @@ func TestDriftFollowsItsTarget(t *testing.T) {
 
 	target := parity.Facts{Name: "staging"}
 	target.Add("patroni.ttl", "40", "")
-	content, err := target.Lock(parity.BuiltIn())
+	content, err := target.Lock(parity.BuiltIn(), mask.New())
 	require.NoError(t, err)
 	config := &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "facts-of-staging"},
@@ -48,7 +49,7 @@ func TestDriftFollowsItsTarget(t *testing.T) {
 	require.Equal(t, []string{"patroni.ttl"}, env.Status.Parity.Facts)
 
 	target.Set(parity.Fact{Key: "patroni.ttl", Value: "30"})
-	content, err = target.Lock(parity.BuiltIn())
+	content, err = target.Lock(parity.BuiltIn(), mask.New())
 	require.NoError(t, err)
 	config.Data["target.yaml"] = string(content)
 	require.NoError(t, k8s.Update(t.Context(), config))

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/test/defects/rig"
 	"github.com/paws360/pawskind/test/leftover"
 )
@@ -113,7 +114,7 @@ func (p *project) drill(t *testing.T, flags ...string) (found *result.Result) {
 	out, _ := c.Output()
 	require.NoError(t, json.Unmarshal(out, &found), "%s", out)
 	require.NotEmpty(t, found.Apps, "%s", out)
-	found.WriteText(&text, func(sign, _ string) string { return sign })
+	result.WriteText(&text, mask.Apply(mask.New(), found), func(sign, _ string) string { return sign })
 	t.Logf("pawskind drill app %s: %.0f s\n%s", strings.Join(flags, " "), found.Seconds, &text)
 	require.Equal(t, map[bool]int{true: 0, false: 5}[found.Verdict == result.Passed], c.ProcessState.ExitCode())
 	return found

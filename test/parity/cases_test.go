@@ -121,7 +121,7 @@ func TestCases_LockHasNoSecrets(t *testing.T) {
 	w := openProject(t, "cases/lock-stores-secrets")
 	c, err := comparison.New(t.Context(), w, "staging", comparison.ModeStructural)
 	require.NoError(t, err)
-	content, err := c.Target.Lock(c.Rules)
+	content, err := c.Target.Lock(c.Rules, w.Mask())
 	require.NoError(t, err)
 	require.NotContains(t, string(content), "made-up")
 	require.Contains(t, string(content), "BASIC_AUTH", "only the names are stored")

@@ -38,8 +38,9 @@ func diff(t *testing.T, sets ...files) (comparison.Result, error) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(folder, name)), 0o700))
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600))
 	}
-	return comparison.Diff{Workspace: openProject(t, folder)}.
+	masked, err := comparison.Diff{Workspace: openProject(t, folder)}.
 		Run(t.Context(), comparison.Options{Mode: comparison.ModeStructural, FailOn: "score<85"})
+	return masked.Value(), err
 }
 
 func report(t *testing.T, sets ...files) comparison.Result {

@@ -40,7 +40,7 @@ type Plan struct {
 	Name string `json:"name"`
 	// Event is the event that triggers the workflow: push, pull_request, workflow_dispatch and so
 	// on.
-	Event string `json:"event"`
+	Event string `json:"event" mask:"-"`
 	// Jobs are the legs of all jobs, in the order of the file.
 	Jobs []Job `json:"jobs"`
 	// Concurrency is the workflow's concurrency group: only one of its runs is active at a time.
@@ -54,18 +54,18 @@ type Plan struct {
 // Job is one leg of a job.
 type Job struct {
 	// Key is unique in the plan, for example "test", "test (1.26, linux)" or "release / build".
-	Key string `json:"key"`
+	Key string `json:"key" mask:"-"`
 	// ID is the job's id in its file, Name the name that GitHub shows.
-	ID   string `json:"id"`
+	ID   string `json:"id" mask:"-"`
 	Name string `json:"name"`
 	// Group identifies the job that the leg belongs to. The default is ID. Jobs of a called
 	// workflow set it, for example to "release / build".
-	Group string `json:"group,omitempty"`
+	Group string `json:"group,omitempty" mask:"-"`
 	// Line is the line of the file on which the job begins.
 	Line   int            `json:"line,omitempty"`
 	Matrix map[string]any `json:"matrix,omitempty"`
 	// Needs are the keys of all legs that must end before this one starts.
-	Needs  []string `json:"needs,omitempty"`
+	Needs  []string `json:"needs,omitempty" mask:"-"`
 	RunsOn []string `json:"runsOn,omitempty"`
 	// NotHere says why this machine cannot run the job. It is empty if it can. Elsewhere means that the project's
 	// settings say so: the run counts as complete without the job.
@@ -99,10 +99,10 @@ type Job struct {
 	NoCache string `json:"noCache,omitempty"`
 	// Definition is the canonical text of everything in the workflow that can change what the job
 	// does. It is part of the cache key.
-	Definition string `json:"-"`
+	Definition string `json:"-" mask:"-"`
 	// Work is the *workflow.Leg that package runner runs. Edits of the file during the run do not
 	// affect it.
-	Work any `json:"-"`
+	Work any `json:"-" mask:"-"`
 }
 
 // Service is an entry of a job's services.
@@ -131,10 +131,10 @@ type Notice struct {
 
 // Result is the result of a run. It is saved with the run's artifacts as run.json.
 type Result struct {
-	ID         string      `json:"id"`
+	ID         string      `json:"id" mask:"-"`
 	File       string      `json:"file"`
 	Workflow   string      `json:"workflow"`
-	Event      string      `json:"event"`
+	Event      string      `json:"event" mask:"-"`
 	Commit     string      `json:"commit,omitempty"`
 	Dirty      bool        `json:"dirty"`
 	Started    time.Time   `json:"started"`
@@ -144,22 +144,22 @@ type Result struct {
 	// NotReproduced has the notices of the plan and those that were found during the run.
 	NotReproduced []Notice `json:"notReproduced,omitempty"`
 	// Folder contains the logs and artifacts.
-	Folder string `json:"folder"`
+	Folder string `json:"folder" mask:"-"`
 }
 
 // JobResult is the result of one leg.
 type JobResult struct {
-	Key        string     `json:"key"`
-	ID         string     `json:"id"`
+	Key        string     `json:"key" mask:"-"`
+	ID         string     `json:"id" mask:"-"`
 	Name       string     `json:"name"`
-	Needs      []string   `json:"needs,omitempty"`
+	Needs      []string   `json:"needs,omitempty" mask:"-"`
 	Conclusion Conclusion `json:"conclusion"`
 	// NotHere means that this machine could not run the job.
 	NotHere bool `json:"notHere,omitempty"`
 	// Reason says why the job was skipped, cancelled or failed as a whole.
 	Reason string `json:"reason,omitempty"`
 	// Cached is the id of the run that this result comes from. It is empty if the job ran.
-	Cached          string            `json:"cached,omitempty"`
+	Cached          string            `json:"cached,omitempty" mask:"-"`
 	ContinueOnError bool              `json:"continueOnError,omitempty"`
 	Started         time.Time         `json:"started"`
 	Ended           time.Time         `json:"ended"`
@@ -172,7 +172,7 @@ type JobResult struct {
 	// run.
 	NoCache string `json:"-"`
 	// Log is the path of the job's log, relative to the run's folder.
-	Log string `json:"log,omitempty"`
+	Log string `json:"log,omitempty" mask:"-"`
 }
 
 // StepResult is the result of one step. Outcome ignores continue-on-error, Conclusion respects it.
@@ -187,7 +187,7 @@ type StepResult struct {
 // Annotation is a message of a step, optionally about a line of a file.
 type Annotation struct {
 	// Level is error, warning or notice.
-	Level   string `json:"level"`
+	Level   string `json:"level" mask:"-"`
 	File    string `json:"file,omitempty"`
 	Line    int    `json:"line,omitempty"`
 	Column  int    `json:"column,omitempty"`
@@ -224,16 +224,17 @@ const (
 	RunEnded    EventKind = "run-ended"
 )
 
-// Event is one step of a run's progress. Secrets in Text are masked already.
+// Event is one step of a run's progress. It is masked already.
 type Event struct {
 	Time time.Time `json:"time"`
 	Kind EventKind `json:"kind"`
-	Job  string    `json:"job,omitempty"`
-	Step string    `json:"step,omitempty"`
-	Text string    `json:"text,omitempty"`
+	Job  string    `json:"job,omitempty" mask:"-"`
+	// Step keeps the name with which the step has started, also if the step then masks a part of it.
+	Step string `json:"step,omitempty" mask:"-"`
+	Text string `json:"text,omitempty"`
 	// Conclusion is set for StepEnded, JobEnded and RunEnded.
 	Conclusion Conclusion  `json:"conclusion,omitempty"`
-	Cached     string      `json:"cached,omitempty"`
+	Cached     string      `json:"cached,omitempty" mask:"-"`
 	Annotation *Annotation `json:"annotation,omitempty"`
 	// Plan is set for RunStarted and PlanChanged, Result for RunEnded.
 	Plan   *Plan   `json:"plan,omitempty"`

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 const (
@@ -28,7 +30,10 @@ type Excerpt struct {
 
 // Add takes the next line of the log.
 func (e *Excerpt) Add(line string) {
-	e.last = append(e.last, strings.ToValidUTF8(line[:min(len(line), longestLine)], "�"))
+	if len(line) > longestLine {
+		line = strings.ToValidUTF8(line[:longestLine], "") + mask.Ellipsis
+	}
+	e.last = append(e.last, strings.ToValidUTF8(line, "�"))
 	if len(e.last) <= e.Last {
 		return
 	}

@@ -26,7 +26,7 @@ func TestExcerpt(t *testing.T) {
 		"failure just above":     {append([]string{"error: x", "y"}, passed(2)...), "error: x|y|ok 0|ok 1"},
 		"failure further up":     {append([]string{"start", "--- FAIL: TestA"}, passed(20)...), further},
 		"a name with an error":   {append([]string{"errors_test.go", "no error: fine"}, passed(20)...), "ok 17|ok 18|ok 19"},
-		"a long line":            {[]string{strings.Repeat("x", 3000) + "€"}, strings.Repeat("x", 2000)},
+		"a long line":            {[]string{strings.Repeat("x", 3000) + "€"}, strings.Repeat("x", 2000) + "…"},
 		"compiler with a number": {append([]string{"error[E0308]: x"}, passed(3)...), "error[E0308]: x|ok 0|ok 1|ok 2"},
 	} {
 		t.Run(name, func(t *testing.T) {

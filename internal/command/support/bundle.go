@@ -7,7 +7,6 @@ import (
 	"compress/gzip"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,14 +15,12 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/mask"
-	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // Result names the archive and its files.
 type Result struct {
-	File  string   `json:"file"`
+	File  string   `json:"file" mask:"-"`
 	Parts []string `json:"parts"`
 	// Missing are the parts that could not be read, with the reasons.
 	Missing []string `json:"missing,omitempty"`
@@ -31,53 +28,36 @@ type Result struct {
 
 // bundle collects the parts of a support archive. Every secret in them becomes ***.
 type bundle struct {
-	masks   *mask.Set
-	parts   map[string][]byte
+	hide    *mask.Set
+	parts   map[string]any
 	Result  Result
 	created time.Time
 }
 
 // newBundle returns an empty archive. Without a name, it is named after the time.
-func newBundle(file string) *bundle {
-	b := &bundle{masks: mask.New(), parts: map[string][]byte{}, created: time.Now().UTC()}
+func newBundle(file string, hide *mask.Set) *bundle {
+	b := &bundle{hide: hide, parts: map[string]any{}, created: time.Now().UTC()}
 	b.Result.File = cmp.Or(file, "pawskind-support-"+b.created.Format("20060102-150405")+".tar.gz")
 	return b
-}
-
-// hideProject masks all values of the project's secrets, whatever their names, and the secrets of its apps.
-func (b *bundle) hideProject(secrets map[string]string, apps []project.App) {
-	for _, value := range secrets {
-		b.masks.Add(value)
-	}
-	for _, app := range apps {
-		for _, variables := range []map[string]string{app.Env, app.BuildArgs} {
-			for name, value := range variables {
-				b.hide(name, value)
-			}
-		}
-	}
-}
-
-// hide masks the secrets in a variable.
-func (b *bundle) hide(name, value string) {
-	for _, secret := range parity.SecretsIn(name, value) {
-		b.masks.Add(secret)
-	}
 }
 
 // add adds a part: bytes as they are, and anything else as YAML.
 func (b *bundle) add(name string, read func() (any, error)) {
 	content, err := read()
-	text, isText := content.([]byte)
-	if err == nil && !isText {
-		text, err = yaml.Marshal(content)
-	}
 	if err != nil {
 		b.Result.Missing = append(b.Result.Missing, fmt.Sprintf("%s: %v", name, err))
 		return
 	}
-	b.parts[name] = text
+	b.parts[name] = content
 	b.Result.Parts = append(b.Result.Parts, name)
+}
+
+// masked returns the content of a part. Objects are masked before YAML quotes or folds their text.
+func (b *bundle) masked(part any) ([]byte, error) {
+	if text, isText := part.([]byte); isText {
+		return []byte(b.hide.Text(string(text))), nil
+	}
+	return yaml.Marshal(mask.Apply(b.hide, part).Value())
 }
 
 // write writes the archive. Secrets are masked last, when all of them are known.
@@ -90,10 +70,13 @@ func (b *bundle) write() error {
 	archive := tar.NewWriter(compressed)
 	folder := strings.TrimSuffix(filepath.Base(b.Result.File), ".tar.gz")
 	for _, name := range b.Result.Parts {
-		text := b.masks.Text(string(b.parts[name]))
+		var text []byte
+		if text, err = b.masked(b.parts[name]); err != nil {
+			break
+		}
 		header := &tar.Header{Name: folder + "/" + name, Mode: 0o600, Size: int64(len(text)), ModTime: b.created}
 		if err = archive.WriteHeader(header); err == nil {
-			_, err = io.WriteString(archive, text)
+			_, err = archive.Write(text)
 		}
 		if err != nil {
 			break

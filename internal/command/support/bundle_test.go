@@ -7,31 +7,28 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
 
-	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/mask"
 )
 
 func TestBundle_HidesSecrets(t *testing.T) {
-	b := &bundle{masks: mask.New("from-a-secret"), parts: map[string][]byte{}}
-	b.Result.File = filepath.Join(t.TempDir(), "bundle.tar.gz")
+	b := newBundle(filepath.Join(t.TempDir(), "bundle.tar.gz"), mask.New("from-a-secret"))
 	b.add("log.txt", func() (any, error) {
-		return []byte("from-a-secret, in-a-variable, in-an-address, backend-1, with-any-name, in-a-build"), nil
+		return []byte("from-a-secret, in-a-variable, in-an-address, backend-1, password=unknown"), nil
 	})
 	b.add("broken.yaml", func() (any, error) { return nil, errors.New("timeout") })
-	b.hideVariables(&corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Env: []corev1.EnvVar{
+	b.hideContainers(&corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Env: []corev1.EnvVar{
 		{Name: "SPRING_DATASOURCE_PASSWORD", Value: "in-a-variable"},
 		{Name: "DATABASE_URL", Value: "postgresql://shop:in-an-address@db/shop"},
 		{Name: "HOSTNAME", Value: "backend-1"},
 		{Name: "AUTHENTICATION", Value: "backend-1"},
 	}}}}})
-	b.hideProject(map[string]string{"SMTP_ACCOUNT": "with-any-name"},
-		[]project.App{{BuildArgs: map[string]string{"NPM_TOKEN": "in-a-build"}}})
 	require.NoError(t, b.write())
 
 	file, err := os.Open(b.Result.File)
@@ -45,22 +42,26 @@ func TestBundle_HidesSecrets(t *testing.T) {
 	require.Equal(t, "bundle/log.txt", header.Name)
 	content, err := io.ReadAll(archive)
 	require.NoError(t, err)
-	require.Equal(t, "***, ***, ***, backend-1, ***, ***", string(content))
+	require.Equal(t, "***, ***, ***, backend-1, password=***", string(content))
 	require.Equal(t, []string{"broken.yaml: timeout"}, b.Result.Missing)
 }
 
-// A Compose file can write a variable of .env into a command, which is in the description of the pod.
-func TestHideStack_HidesTheVariablesOfTheComposeFile(t *testing.T) {
-	root := t.TempDir()
-	for name, content := range map[string]string{
-		project.File: "compose: compose.yaml", ".env": "API_TOKEN=only-in-a-command",
-		"compose.yaml": `services: {web: {image: a, command: "run --token=${API_TOKEN}"}}`,
-	} {
-		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o600))
-	}
-	config, err := project.Load(root, nil, nil)
+// YAML doubles a quote, and folds a long line at a space.
+func TestBundle_MasksObjectsBeforeTheyAreQuoted(t *testing.T) {
+	const secret = "marker's: long secret with spaces"
+	b := newBundle("", mask.New(secret))
+	pod := &corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{
+		Name: "postgres", Args: []string{"--password", "postgres", strings.Repeat("word ", 13) + secret},
+		Env: []corev1.EnvVar{{Name: "DB_PASSWORD", Value: "postgres"}, {Name: "DB_USER", Value: "postgres"}},
+	}}}}
+	b.hideContainers(pod)
+	pod.Status.Message = strings.Repeat("word ", 13) + secret
+	text, err := b.masked(pod)
 	require.NoError(t, err)
-	b := newBundle("")
-	b.hideStack(workspace.Read(t.Context(), config, t.TempDir()))
-	require.Equal(t, "--token=***", b.masks.Text("--token=only-in-a-command"))
+	require.NotContains(t, string(text), "marker")
+	var read corev1.Pod
+	require.NoError(t, yaml.Unmarshal(text, &read))
+	c := read.Spec.Containers[0]
+	require.Equal(t, []string{"postgres", "***", "***", "postgres"},
+		[]string{c.Name, c.Args[1], c.Env[0].Value, c.Env[1].Value})
 }

@@ -13,10 +13,9 @@ import (
 	"github.com/paws360/pawskind/internal/command/status"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/kube"
-	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
-	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
@@ -27,10 +26,10 @@ const logLines = 2000
 // Write writes an archive with versions, conditions, events, recent logs and configuration. Parts that cannot be read
 // are left out. version is that of this program.
 func Write(ctx context.Context, w *workspace.Workspace, file, version string) (Result, error) {
-	b := newBundle(file)
-	values, _ := secrets.Read(w.Config.SecretsFile()) // a project that never started has none
-	b.hideProject(values, w.Config.Apps)
-	b.hideStack(w.Config)
+	b := newBundle(file, w.Mask())
+	if w.Config.Unread != nil {
+		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
+	}
 	b.add("versions.yaml", func() (any, error) { return status.ReadVersions(ctx, w, version), nil })
 	if w.Config.File != "" {
 		b.add("pawskind.yaml", func() (any, error) { return confined.ReadFile(w.Config.File) })
@@ -43,19 +42,7 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 	if err := b.write(); err != nil {
 		return b.Result, problem.New(problem.FileFailed, "cannot write %s", b.Result.File).Because(err)
 	}
-	return b.Result, nil
-}
-
-// hideStack masks the secrets of the Compose file, which can write them into commands.
-func (b *bundle) hideStack(config *project.Config) {
-	stack := config.Stack
-	if config.Unread != nil {
-		b.Result.Missing = append(b.Result.Missing, "the secrets of the Compose file, so their values may appear")
-	}
-	b.hideProject(nil, stack.Apps)
-	for _, secret := range stack.Secrets {
-		b.masks.Add(secret)
-	}
+	return mask.Apply(b.hide, b.Result).Value(), nil
 }
 
 // addCluster adds what the cluster's API has. Secrets are read only to mask their values.
@@ -71,10 +58,10 @@ func (b *bundle) addCluster(ctx context.Context, w *workspace.Workspace, client 
 		pods = append(pods, found...)
 	}
 	for i := range pods {
-		b.hideVariables(&pods[i])
+		b.hideContainers(&pods[i])
 	}
 	if name, err := w.EnvironmentName(); err == nil {
-		b.add("environment.yaml", func() (any, error) { return client.Environment(ctx, w.Config.Namespace, name) })
+		b.add("environment.yaml", func() (any, error) { return b.environment(ctx, client, w.Config.Namespace, name) })
 		b.add("health.yaml", func() (any, error) { return client.Report(ctx, w.Config.Namespace, name) })
 	}
 	b.add("resources.yaml", func() (any, error) { return client.Usage(ctx) })
@@ -101,18 +88,42 @@ func (b *bundle) hideSecrets(ctx context.Context, client *kube.Client, namespace
 	}
 	for _, secret := range list.Items {
 		for name, value := range secret.Data {
-			b.hide(name, string(value))
+			b.hide.LearnVariable(name, string(value))
 		}
 	}
 }
 
-// hideVariables masks the secrets in a pod's variables.
-func (b *bundle) hideVariables(pod *corev1.Pod) {
+// hideContainers learns the secrets in the variables and commands of a pod.
+func (b *bundle) hideContainers(pod *corev1.Pod) {
 	for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
-		for _, variable := range c.Env {
-			b.hide(variable.Name, variable.Value)
+		b.hideProgram(c.Env, c.Command, c.Args)
+	}
+}
+
+// hideProgram learns the secrets of a container, and masks them where they are: the mask learns no common password.
+func (b *bundle) hideProgram(variables []corev1.EnvVar, commands ...[]string) {
+	for i, v := range variables {
+		secrets := mask.SecretsIn(v.Name, v.Value)
+		if b.hide.Learn(secrets...); v.Value != "" && slices.Contains(secrets, v.Value) {
+			variables[i].Value = mask.Stars
 		}
 	}
+	for _, words := range commands {
+		b.hide.LearnCommand(words)
+		copy(words, b.hide.Command(words))
+	}
+}
+
+// environment returns the environment without the secrets of its apps.
+func (b *bundle) environment(ctx context.Context, client *kube.Client, namespace, name string) (any, error) {
+	env, err := client.Environment(ctx, namespace, name)
+	if err != nil {
+		return nil, err
+	}
+	for _, app := range env.Spec.Apps {
+		b.hideProgram(app.Env, app.Command, app.Args)
+	}
+	return env, nil
 }
 
 func events(ctx context.Context, client *kube.Client, namespace string) ([]byte, error) {

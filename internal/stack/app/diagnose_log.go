@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/health"
 	"github.com/paws360/pawskind/internal/stack/logs"
 )
@@ -58,6 +59,7 @@ func (s subject) readLog() []Finding {
 		passes bool
 	}
 	var entries []entry
+	hide := mask.New()
 	s.Migration = cmp.Or(s.Migration, frameworkCommand(s.Log))
 	isPostgres := slices.ContainsFunc(s.Log, func(r logs.Record) bool { return postgresServer.MatchString(r.Message) })
 	for _, record := range s.Log {
@@ -65,7 +67,7 @@ func (s subject) readLog() []Finding {
 			isPostgres && aboutClients.MatchString(record.Message) {
 			continue
 		}
-		a, rule, evidence := s.explain(withoutPasswords(record.Message))
+		a, rule, evidence := s.explain(hide.Text(record.Message))
 		if a.cause == "" {
 			continue
 		}
@@ -147,22 +149,6 @@ func excerpt(message string, at int) string {
 		line = "…" + line[at-start:]
 	}
 	return health.Excerpt(strings.TrimSpace(line), health.MaxForeign)
-}
-
-// passwords are those in URLs, and in settings such as password=x.
-var passwords = patterns(
-	`(://[^\s:/@]*:)\S*@`,
-	`(?i)((?:password|passwd|pwd|secret|token)(?:=|["']\s*:\s*))(?:"[^"]*"|'[^']*'|[^\s"'&;]+)`,
-)
-
-func withoutPasswords(text string) string {
-	lower := strings.ToLower(text)
-	for i, replacement := range []string{"$1***@", "$1***"} {
-		if passwords[i].canMatch(lower) {
-			text = passwords[i].ReplaceAllString(text, replacement)
-		}
-	}
-	return text
 }
 
 // setting returns where to change a variable that contains the text: a line of the Compose file, or else the key in

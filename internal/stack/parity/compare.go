@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // Options control a comparison.
@@ -24,7 +26,7 @@ type Report struct {
 	// Equal are the facts without a difference.
 	Equal []Finding `json:"equal,omitempty"`
 	// Unknown are facts that one side does not say, or that could not be read.
-	Unknown []string `json:"unknown,omitempty"`
+	Unknown []string `json:"unknown,omitempty" mask:"-"`
 	// Unread are the parts of the sources that could not be read.
 	Unread []Unread `json:"unread,omitempty"`
 	// Unclassified are the target's facts that no rule knows. They cost nothing.
@@ -233,8 +235,10 @@ func (c *comparison) unreadParts() []Unread {
 			all = append(all, Unread{c.target.Name, "no file describes its " + product})
 		}
 	}
+	hide := mask.New() // the operator has no other mask
+	c.target.LearnSecrets(hide)
 	for i, u := range all {
-		all[i].Reason = c.target.hideKnown(u.Reason)
+		all[i].Reason = hide.Text(u.Reason)
 	}
 	return all
 }
@@ -242,7 +246,7 @@ func (c *comparison) unreadParts() []Unread {
 // withoutVariable hides the value of an app's variable that no rule knows. It could be a secret with any name.
 func withoutVariable(fact Fact) Fact {
 	if IsVariable(fact.Key) {
-		fact.Value = hidden
+		fact.Value = mask.Stars
 	}
 	return fact
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 var today = time.Date(2026, 12, 18, 0, 0, 0, 0, time.UTC)
@@ -194,7 +196,7 @@ func TestAlign(t *testing.T) {
 func TestLock_IsReadAgainWithoutSecrets(t *testing.T) {
 	before := facts(map[string]string{"postgres.version": "17.6", "redis.setting.save": ""}, "postgres")
 	before.AddSecret("JWT_SECRET", "hM3xpa55kq")
-	content, err := before.Lock(BuiltIn())
+	content, err := before.Lock(BuiltIn(), mask.New())
 	require.NoError(t, err)
 	require.NotContains(t, string(content), "hM3xpa55kq")
 	require.True(t, IsLock(content))
@@ -226,13 +228,21 @@ func TestWith_UserRulesWin(t *testing.T) {
 	require.ErrorContains(t, err, `line 3: severity is "bad"`)
 }
 
+func TestLock_HidesTheSecretsOfOtherMembers(t *testing.T) {
+	f := &Facts{}
+	f.Set(Fact{Key: "postgres.setting.work_mem", Value: "4MB", Others: []string{"patroni-2: password=x marker-known"}})
+	lock, err := f.Lock(BuiltIn(), mask.New("marker-known"))
+	require.NoError(t, err)
+	require.Contains(t, string(lock), "patroni-2: password=*** ***")
+}
+
 func TestSet_HidesSecretsInValues(t *testing.T) {
 	f := &Facts{}
 	f.Add("app.shop.env.DATABASE_URL", "postgres://shop:hunter2-hunter2@db/shop", "")
 	f.Add("app.shop.env.JAVA_OPTS", "-Xmx1g -Djavax.net.ssl.keyStorePassword=hunter3-hunter3", "")
 	f.Add("etcd.setting.root-password", "hunter4-hunter4", "")
 	f.Add("app.shop.env.TOKEN_TTL", "60", "")
-	lock, err := f.Lock(BuiltIn())
+	lock, err := f.Lock(BuiltIn(), mask.New())
 	require.NoError(t, err)
 	require.NotContains(t, string(lock), "hunter")
 	address, _ := f.Get("app.shop.env.DATABASE_URL")

@@ -13,9 +13,9 @@ import (
 // Fact is one value of an environment.
 type Fact struct {
 	// Key names the fact, such as postgres.setting.max_connections.
-	Key string `json:"fact"`
+	Key string `json:"fact" mask:"-"`
 	// Value is the text of the source. The rule's type says what it means.
-	Value string `json:"value"`
+	Value string `json:"value" mask:"known"`
 	// Source is a file with its line, or a member and what it was asked.
 	Source string `json:"source"`
 	// Others are members or servers with another value, such as "patroni-2: 200".

@@ -14,16 +14,16 @@ type Side struct {
 
 // Finding is a difference between an environment and its target.
 type Finding struct {
-	Fact     string   `json:"fact"`
+	Fact     string   `json:"fact" mask:"-"`
 	Severity Severity `json:"severity"`
 	Here     Side     `json:"here"`
 	Target   Side     `json:"target"`
 	// Impact is what the difference leads to.
-	Impact string `json:"impact"`
+	Impact string `json:"impact" mask:"-"`
 	// Remedy says how to remove it.
-	Remedy string `json:"remedy,omitempty"`
+	Remedy string `json:"remedy,omitempty" mask:"known"`
 	// Fix is the path in the environment's spec that sets the value; empty if pawskind cannot change it.
-	Fix string `json:"fix,omitempty"`
+	Fix string `json:"fix,omitempty" mask:"-"`
 	// Restarts is set if the fix restarts the servers, one after another.
 	Restarts bool `json:"restarts,omitempty"`
 	// Accepted is why the difference does not count; empty if it does.

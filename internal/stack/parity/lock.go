@@ -7,6 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -39,23 +40,24 @@ type details struct {
 const lockHeader = "# The facts of an environment, for pawskind diff. 'pawskind diff lock' writes this file.\n"
 
 // Lock returns the facts as the contents of a lock file. Without a rule a fact is not compared, so it is left out.
-func (f *Facts) Lock(rules *Rules) ([]byte, error) {
+// It masks the secrets of the facts, and those that are known otherwise.
+func (f *Facts) Lock(rules *Rules, known *mask.Set) ([]byte, error) {
+	hide := known.With()
+	f.LearnSecrets(hide)
+	f = mask.Apply(hide, f).Value()
 	content := lock{
 		Version: lockVersion, Name: f.Name, Complete: f.Complete, Absent: f.Absent, Behaviour: f.Behaviour,
-		Secrets: f.Secrets, Facts: yaml.Node{Kind: yaml.MappingNode}, Details: map[string]details{},
+		Secrets: f.Secrets, Facts: yaml.Node{Kind: yaml.MappingNode}, Details: map[string]details{}, Unread: f.Unread,
 	}
 	for _, fact := range rules.Known(f.Facts) {
 		if len(fact.Others) > 0 || fact.Default || fact.Unread != "" {
-			content.Details[fact.Key] = details{fact.Others, fact.Default, f.hideKnown(fact.Unread)}
+			content.Details[fact.Key] = details{fact.Others, fact.Default, fact.Unread}
 		}
 		if fact.Unread == "" {
 			content.Facts.Content = append(content.Facts.Content,
 				&yaml.Node{Kind: yaml.ScalarNode, Value: fact.Key},
-				&yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: f.hideKnown(fact.Value)})
+				&yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: fact.Value})
 		}
-	}
-	for _, u := range f.Unread {
-		content.Unread = append(content.Unread, Unread{u.Source, f.hideKnown(u.Reason)})
 	}
 	out := bytes.NewBufferString(lockHeader)
 	encoder := yaml.NewEncoder(out)

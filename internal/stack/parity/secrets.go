@@ -3,6 +3,8 @@ package parity
 import (
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // trivial are values that many projects use. Equal ones say nothing.
@@ -10,6 +12,9 @@ var trivial = []string{"password", "postgres", "changeme", "secret", "example", 
 
 // minSecret is the length from which two equal values cannot be a coincidence.
 const minSecret = 8
+
+// IsSecret reports whether a variable or setting with this name has a secret value.
+func IsSecret(name string) bool { return mask.IsSecret(name) }
 
 // compareSecrets finds secrets of the target that are used here, too. Such a credential opens the target from a
 // developer's machine. Values are compared in memory and never shown.
@@ -47,24 +52,27 @@ func (f *Facts) withoutSecrets(fact Fact) (Fact, bool) {
 		f.AddSecret(name, fact.Value)
 		return fact, false
 	}
-	if looksSecret(fact.Value) {
+	if mask.LooksSecret(fact.Value) {
 		f.AddSecret(name, fact.Value)
 		return Fact{Key: fact.Key, Source: fact.Source, Unread: "its value looks like a secret"}, true
 	}
 	var secrets []string
-	fact.Value, secrets = hide(fact.Value)
+	fact.Value, secrets = mask.Variable(fact.Value)
 	for _, secret := range secrets {
 		f.AddSecret(name+" (password)", secret)
 	}
 	return fact, true
 }
 
-// hideKnown replaces the values of known secrets in a text, such as the reason why a line cannot be read.
-func (f *Facts) hideKnown(text string) string {
-	for _, value := range f.values {
-		if len(value) >= minSecret && !slices.Contains(trivial, strings.ToLower(value)) {
-			text = strings.ReplaceAll(text, value, hidden)
-		}
+// LearnSecrets adds the values of the secrets to a mask. Secrets also hold names of databases and hosts, so the mask
+// keeps those that are a part of a key or a source.
+func (f *Facts) LearnSecrets(hide *mask.Set) {
+	hide.Keep(f.Name)
+	for _, fact := range f.Facts {
+		hide.Keep(fact.Key, fact.Source)
 	}
-	return text
+	for name, value := range f.values {
+		hide.Learn(value)
+		hide.LearnVariable(name, value)
+	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/command/drill/app/runner"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // Options control a drill on a rig.
@@ -36,7 +37,7 @@ func (r *Rig) Drill(t *testing.T, o Options) *result.Result {
 	options, err := app.Options{
 		Choice: plan.Choice{Kinds: o.Kinds, Database: o.Database}, Requests: file,
 		Limit: cmp.Or(r.app.Limit.Duration, o.Limit, 15*time.Second),
-	}.Check()
+	}.Check(mask.New())
 	require.NoError(t, err)
 	if options.Libraries = o.Libraries; o.Database == "" {
 		options.Plan.Databases = r.Databases()
@@ -45,7 +46,7 @@ func (r *Rig) Drill(t *testing.T, o Options) *result.Result {
 	require.NoError(t, err)
 	var text strings.Builder
 	err = run.Execute(t.Context(), progress.New(&text, progress.Style{}))
-	run.Result.WriteText(&text, func(sign, _ string) string { return sign })
+	result.WriteText(&text, mask.Apply(options.Mask, run.Result), func(sign, _ string) string { return sign })
 	t.Log("\n" + text.String())
 	require.NoError(t, err)
 	return run.Result

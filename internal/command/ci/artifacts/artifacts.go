@@ -28,6 +28,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -151,9 +152,9 @@ func (r *Run) Log(key string) string { return filepath.Join(LogsFolder, Name(key
 func (r *Run) Report() string { return filepath.Join(r.Folder, ReportFile) }
 
 // Save writes the result to run.json.
-func (r *Run) Save(result ci.Result) error {
+func (r *Run) Save(result mask.Masked[ci.Result]) error {
 	file := filepath.Join(r.Folder, ResultFile)
-	content, err := json.MarshalIndent(result, "", "  ")
+	content, err := json.MarshalIndent(result.Value(), "", "  ")
 	if err == nil {
 		err = tree.Replace(file, append(content, '\n'), 0o644)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 var start = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
@@ -78,7 +79,7 @@ func TestListAndGet(t *testing.T) {
 	put(t, r, "app/lib/app.jar", "jar")
 	put(t, r, "junit/report.xml", "<testsuites/>")
 	require.NoError(t, os.Symlink("app.jar", filepath.Join(r.Artifacts(), "app/lib/latest")))
-	require.NoError(t, r.Save(ci.Result{ID: r.ID, Conclusion: ci.Success, Ended: start}))
+	require.NoError(t, r.Save(mask.Apply(mask.New(), ci.Result{ID: r.ID, Conclusion: ci.Success, Ended: start})))
 	_, err = s.Begin("ci.yml")
 	require.NoError(t, err)
 
@@ -123,7 +124,7 @@ func TestPrune(t *testing.T) {
 	for _, age := range ages {
 		r, err := s.Begin("ci.yml")
 		require.NoError(t, err)
-		require.NoError(t, r.Save(ci.Result{ID: r.ID, Ended: start.Add(-age)}))
+		require.NoError(t, r.Save(mask.Apply(mask.New(), ci.Result{ID: r.ID, Ended: start.Add(-age)})))
 	}
 	killed, err := s.Begin("killed.yml")
 	require.NoError(t, err)

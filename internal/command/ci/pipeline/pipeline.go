@@ -15,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -28,6 +29,8 @@ type Pipeline struct {
 	State, Version string
 	// Outputs are files that this program writes during the run. Fingerprint ignores them.
 	Outputs []os.FileInfo
+	// Mask returns the mask with the present secrets of the project.
+	Mask func() *mask.Set
 }
 
 // Options configure one run.

@@ -35,7 +35,7 @@ func (p *Pipeline) Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.Ev
 	if _, err := p.Store.Prune(); err != nil {
 		return ci.Result{}, err
 	}
-	so := schedule.Options{Settings: o.Settings, CacheDir: filepath.Join(p.State, "actions-cache")}
+	so := schedule.Options{Settings: o.Settings, Mask: p.Mask(), CacheDir: filepath.Join(p.State, "actions-cache")}
 	if so.Folder, err = p.Store.Begin(plan.File); err != nil {
 		return ci.Result{}, err
 	}
@@ -63,7 +63,7 @@ func (p *Pipeline) Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.Ev
 		emit(e)
 	})
 	if err == nil {
-		err = report.Save(so.Folder.Report(), result, plan)
+		err = report.Save(so.Folder.Report(), so.Mask, result, plan)
 	}
 	return result, cmp.Or(err, o.Refuse(result.NotReproduced)) // the run can add notices
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/htmlreport"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -56,10 +57,11 @@ type jobView struct {
 	NotReproduced []ci.Notice
 }
 
-// Save writes the page of a run to a file. It uses the plan to assign notices to jobs.
-func Save(file string, r ci.Result, plan *ci.Plan) error {
+// Save writes the masked page of a run to a file. It uses the plan to assign notices to jobs.
+func Save(file string, hide *mask.Set, r ci.Result, plan *ci.Plan) error {
+	r = mask.Apply(hide, r).Value()
 	var content bytes.Buffer
-	err := write(&content, r, plan, func(j ci.JobResult) []string { return excerpt(r.Folder, j) })
+	err := write(&content, r, plan, func(j ci.JobResult) []string { return excerpt(r.Folder, j, hide) })
 	if err == nil {
 		err = confined.WriteFile(file, content.Bytes(), 0o644)
 	}
@@ -73,7 +75,7 @@ func Save(file string, r ci.Result, plan *ci.Plan) error {
 const excerptLines = 60
 
 // excerpt returns the lines that matter of a job's log, or nil if it has none.
-func excerpt(folder string, j ci.JobResult) []string {
+func excerpt(folder string, j ci.JobResult, hide *mask.Set) []string {
 	file, err := confined.Open(filepath.Join(folder, j.Log))
 	if err != nil {
 		return nil
@@ -86,7 +88,7 @@ func excerpt(folder string, j ci.JobResult) []string {
 			excerpt.Add(strings.TrimSuffix(line, "\n"))
 		}
 	}
-	return excerpt.Lines(j.Conclusion.Failed())
+	return mask.Apply(hide, excerpt.Lines(j.Conclusion.Failed())).Value()
 }
 
 func write(w io.Writer, r ci.Result, plan *ci.Plan, excerpt func(ci.JobResult) []string) error {

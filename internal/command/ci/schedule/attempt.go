@@ -98,7 +98,7 @@ func (a *attempt) execute(ctx context.Context) (result ci.JobResult) {
 		return a.complete(ctx, failure(problem.New(problem.FileFailed, "cannot write the log of %s", a.job.Key).Because(err)))
 	}
 	log := a.masks.Writer(file)
-	events := newJobEmitter(a.job.Key, a.masks, a.emit)
+	events := newJobEmitter(a.job.Key, a.masks, a.Mask, a.emit)
 	defer func() {
 		events.finish()
 		if err := errors.Join(log.Flush(), file.Close()); err != nil && result.Conclusion == ci.Success {
@@ -120,7 +120,10 @@ func (a *attempt) work(ctx context.Context, log *mask.Writer, emit ci.EventHandl
 	}()
 	in := Inputs{
 		Needs: a.needs, Secrets: a.job.SecretsFrom(a.Secrets), Log: log,
-		Mask:   func(value string) { a.masks.Add(value) },
+		Mask: func(value string) {
+			a.masks.Add(value)
+			a.Mask.Learn(value)
+		},
 		Notice: a.notice, ArtifactsDir: a.Folder.Artifacts(), CacheDir: a.CacheDir, Abort: a.Abort,
 	}
 	stop := func() {}
@@ -146,6 +149,7 @@ func (a *attempt) complete(ctx context.Context, result ci.JobResult) ci.JobResul
 	}
 	result.Started, result.Ended, result.Log, result.Cached = a.started, time.Now(), a.log, ""
 	result.Reason = a.masks.Text(result.Reason)
+	result.Steps = mask.Apply(a.Mask, result.Steps).Value() // the cache keeps them for a run that lacks this mask
 	for i, annotation := range result.Annotations {
 		result.Annotations[i] = maskAnnotation(a.masks, annotation)
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/ci"
-	"github.com/paws360/pawskind/internal/mask"
 )
 
 func keys(jobs []*leg) []string {
@@ -221,5 +220,3 @@ func TestModes(t *testing.T) {
 	_, err = modes(plan, Selection{From: []string{"test"}})
 	require.ErrorContains(t, err, "ERR_CI_022")
 }
-
-func maskSet(values ...string) *mask.Set { return mask.New(values...) }

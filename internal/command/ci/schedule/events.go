@@ -14,31 +14,34 @@ import (
 // on the next line.
 const maxDelay = 200 * time.Millisecond
 
-// emit passes events to the handler, one at a time.
+// emit passes masked events to the handler, one at a time.
 func (r *run) emit(e ci.Event) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if e.Time.IsZero() {
 		e.Time = time.Now()
 	}
-	r.handler(e)
+	r.handler(mask.Apply(r.Mask, e).Value())
 }
 
 // jobEmitter masks the events of one leg and passes them on.
 type jobEmitter struct {
-	mu    sync.Mutex
-	key   string
-	masks *mask.Set
-	next  func(ci.Event)
+	mu  sync.Mutex
+	key string
+	// masks is for output, and names for the names of steps.
+	masks, names *mask.Set
+	next         func(ci.Event)
 	// lines are held back by writer. shown is the output of writer.
 	writer *mask.Writer
 	lines  []ci.Event
 	shown  bytes.Buffer
 	timer  *time.Timer
+	// steps has the name that is shown for each step.
+	steps map[string]string
 }
 
-func newJobEmitter(key string, masks *mask.Set, next func(ci.Event)) *jobEmitter {
-	t := &jobEmitter{key: key, masks: masks, next: next}
+func newJobEmitter(key string, masks, names *mask.Set, next func(ci.Event)) *jobEmitter {
+	t := &jobEmitter{key: key, masks: masks, names: names, next: next, steps: map[string]string{}}
 	t.writer = masks.Writer(&t.shown)
 	return t
 }
@@ -46,7 +49,10 @@ func newJobEmitter(key string, masks *mask.Set, next func(ci.Event)) *jobEmitter
 func (t *jobEmitter) emit(e ci.Event) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	e.Job = t.key
+	if _, known := t.steps[e.Step]; !known {
+		t.steps[e.Step] = t.names.Text(e.Step)
+	}
+	e.Job, e.Step = t.key, t.steps[e.Step]
 	if e.Time.IsZero() {
 		e.Time = time.Now()
 	}

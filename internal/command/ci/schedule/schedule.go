@@ -33,6 +33,8 @@ type Settings struct {
 type Options struct {
 	Settings
 	Runner Runner
+	// Mask masks the events and the result. The run adds its secrets, and the values of `::add-mask::`.
+	Mask *mask.Set
 	// Cache returns results of legs that passed with the same inputs. It can be nil.
 	Cache *cache.Cache
 	// Folder is where the run's artifacts, logs and result are written.
@@ -52,8 +54,8 @@ type Services interface {
 }
 
 // Run runs the selected legs of the plan and emits events. When the context ends, it stops running
-// legs and cancels the others. It returns an error if nothing could run or the result could not be
-// saved.
+// legs and cancels the others. It returns the masked result, and an error if nothing could run or the result could
+// not be saved.
 func Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (ci.Result, error) {
 	selected, modeOf, err := choose(plan, o.Selection)
 	if err == nil {
@@ -62,10 +64,12 @@ func Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (c
 	if err != nil {
 		return ci.Result{}, err
 	}
+	secrets := slices.Collect(maps.Values(o.Secrets))
+	o.Mask.Learn(secrets...)
 	r := &run{
 		Options: o, plan: selected, modeOf: modeOf, board: newBoard(selected.Jobs, cmp.Or(o.Parallel, runtime.NumCPU())),
 		logs: logNames{}, ends: make(chan ci.JobResult), handler: emit,
-		masks: mask.New(slices.Collect(maps.Values(o.Secrets))...),
+		masks: o.Mask.With(secrets...),
 		result: ci.Result{
 			ID: o.Folder.ID, File: plan.File, Workflow: plan.Name, Event: plan.Event, Commit: o.Commit, Dirty: o.Dirty,
 			Started: time.Now(), NotReproduced: slices.Clone(plan.NotReproduced), Folder: o.Folder.Folder,
@@ -82,9 +86,10 @@ func Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.EventHandler) (c
 		r.result.Jobs = append(r.result.Jobs, l.result)
 	}
 	r.result.Ended, r.result.Conclusion = time.Now(), conclude(r.result.Jobs)
-	err = o.Folder.Save(r.result)
+	masked := mask.Apply(o.Mask, r.result)
+	err = o.Folder.Save(masked)
 	r.emit(ci.Event{Kind: ci.RunEnded, Conclusion: r.result.Conclusion, Result: &r.result})
-	return r.result, err
+	return masked.Value(), err
 }
 
 // run is the state of a run. Only the goroutine of loop uses plan, modeOf, board and logs.
@@ -96,6 +101,7 @@ type run struct {
 	plan   *ci.Plan
 	modeOf map[string]mode
 	board  *board
+	// masks is Mask with all secrets of the run. As on GitHub, the output of jobs does not show common ones either.
 	masks  *mask.Set
 	logs   logNames
 	ends   chan ci.JobResult

@@ -17,6 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // player is a Runner whose legs take a given time on the clock of the synctest bubble.
@@ -90,7 +91,7 @@ func perform(ctx context.Context, t *testing.T, p *player, s Settings, jobs ...c
 	t.Helper()
 	p.began = time.Now()
 	var events []ci.Event
-	o := Options{Settings: s, Runner: p, Folder: newFolder(t)}
+	o := Options{Settings: s, Runner: p, Mask: mask.New(), Folder: newFolder(t)}
 	if o.Parallel == 0 {
 		o.Parallel = 9
 	}
@@ -316,7 +317,7 @@ func TestRun_MasksSecrets(t *testing.T) {
 func TestJobEmitter_HoldsBackLinesOnlyBriefly(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		seen := make(chan ci.Event, 9)
-		events := newJobEmitter("j", maskSet("waiting-forever"), func(e ci.Event) { seen <- e })
+		events := newJobEmitter("j", mask.New("waiting-forever"), mask.New(), func(e ci.Event) { seen <- e })
 		events.emit(ci.Event{Kind: ci.Line, Text: "still waiting"})
 		began := time.Now()
 		require.Equal(t, "still waiting", (<-seen).Text)

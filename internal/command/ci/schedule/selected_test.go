@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 func TestSelected_ReturnsTheSelectedLegs(t *testing.T) {
@@ -28,7 +29,8 @@ func TestRun_LeavesOutJobsOfOtherMachines(t *testing.T) {
 	var said []string
 	run := func(jobs ...string) (ci.Result, error) {
 		said = nil
-		o := Options{Runner: &player{}, Folder: newFolder(t), Settings: Settings{Selection: Selection{Jobs: jobs}}}
+		o := Options{Runner: &player{}, Mask: mask.New(), Folder: newFolder(t)}
+		o.Jobs = jobs
 		return Run(
 			t.Context(), o, plan, func(e ci.Event) { said = append(said, string(e.Kind)+e.Text) },
 		)

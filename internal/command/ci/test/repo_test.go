@@ -15,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/pipeline"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // repo is a git repository for one test.
@@ -34,9 +35,12 @@ func newRepo(t *testing.T) *repo {
 	require.NoError(t, err)
 	local := t.TempDir()
 	r := &repo{
-		T:        t,
-		folder:   folder,
-		pipeline: &pipeline.Pipeline{Repo: folder, Store: artifacts.Open(local, 0), State: filepath.Join(local, "ci")},
+		T:      t,
+		folder: folder,
+		pipeline: &pipeline.Pipeline{
+			Repo: folder, Store: artifacts.Open(local, 0), State: filepath.Join(local, "ci"),
+			Mask: func() *mask.Set { return mask.New() },
+		},
 	}
 	r.git("init", "-q", "-b", "main")
 	return r

@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -34,6 +35,8 @@ type Comparison struct {
 	// Location is where the target is described.
 	Location  string
 	workspace *workspace.Workspace
+	// hide knows the secrets of the project and of the target.
+	hide *mask.Set
 }
 
 // New reads a target. Without a name, it is the first that exists. ModeStructural reads no cluster.
@@ -53,7 +56,9 @@ func New(ctx context.Context, w *workspace.Workspace, name, mode string) (*Compa
 	if err != nil {
 		return nil, err
 	}
-	return &Comparison{target, rules, location, w}, nil
+	hide := w.Mask()
+	target.LearnSecrets(hide)
+	return &Comparison{target, rules, location, w, hide}, nil
 }
 
 // ReadRules returns the rules of pawskind and of the project.
@@ -80,7 +85,7 @@ func inProject(config *project.Config, path string) string {
 	return filepath.Join(config.Root, path)
 }
 
-// Run compares the environment as it is now. It returns the mode that it used, too.
+// Run compares the environment as it is now, and returns the masked report and the mode that it used.
 func (c *Comparison) Run(ctx context.Context, mode string) (parity.Report, string, error) {
 	here, used, err := OwnFacts(ctx, c.workspace, mode)
 	if err != nil {
@@ -96,7 +101,7 @@ func (c *Comparison) Run(ctx context.Context, mode string) (parity.Report, strin
 		missing := r.CompareBehaviour(here, &target)
 		r.Notes = append(r.Notes, behaviourNotes(target, missing)...)
 	}
-	return r, used, nil
+	return mask.Apply(c.hide, r).Value(), used, nil
 }
 
 // Explain returns a fact on both sides, and its rule.
@@ -110,7 +115,7 @@ func (c *Comparison) Explain(ctx context.Context, key string) (f parity.Finding,
 		return f, rule, err
 	}
 	c.Target.Align(here)
-	return parity.Explain(here, &c.Target, rule), rule, nil
+	return mask.Apply(c.hide, parity.Explain(here, &c.Target, rule)).Value(), rule, nil
 }
 
 func behaviourNotes(target parity.Facts, missing []string) []string {

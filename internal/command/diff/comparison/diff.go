@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -26,7 +27,7 @@ type Options struct {
 
 // Result is the report of a Diff, with its verdict.
 type Result struct {
-	Mode string `json:"mode"`
+	Mode string `json:"mode" mask:"-"`
 	parity.Report
 	// Passed is false if a difference is as bad as --fail-on says.
 	Passed bool `json:"passed"`
@@ -48,22 +49,23 @@ type Diff struct {
 }
 
 // Run returns the differences that remain.
-func (d Diff) Run(ctx context.Context, o Options) (r Result, err error) {
+func (d Diff) Run(ctx context.Context, o Options) (none mask.Masked[Result], err error) {
 	fails, err := failCondition(o.FailOn)
 	if err != nil {
-		return r, err
+		return none, err
 	}
 	c, err := New(ctx, d.Workspace, o.Target, o.Mode)
 	if err != nil {
-		return r, err
+		return none, err
 	}
 	if o.Follow {
 		if err := d.follow(ctx, c); err != nil {
-			return r, err
+			return none, err
 		}
 	}
+	var r Result
 	if r.Report, r.Mode, err = c.Run(ctx, o.Mode); err != nil {
-		return r, err
+		return none, err
 	}
 	if o.Fix {
 		changed, err := d.fix(ctx, r, o.OnlyCritical)
@@ -71,11 +73,11 @@ func (d Diff) Run(ctx context.Context, o Options) (r Result, err error) {
 			r.Report, r.Mode, err = c.Run(ctx, o.Mode)
 		}
 		if err != nil {
-			return r, err
+			return none, err
 		}
 	}
 	r.Passed = !fails(r.Report)
-	return r, nil
+	return mask.Apply(c.hide, r), nil
 }
 
 // Problem returns why the comparison has not passed, or nil.

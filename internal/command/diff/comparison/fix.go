@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -16,6 +17,9 @@ import (
 func Fixes(findings []parity.Finding, onlyCritical bool) (changes []project.Change, restarting []string) {
 	for _, f := range findings {
 		if f.Fix == "" || f.Accepted != "" || onlyCritical && f.Severity != parity.Critical {
+			continue
+		}
+		if strings.Contains(f.Target.Value, mask.Stars) { // neither a secret nor its mask belongs into the file
 			continue
 		}
 		changes = append(changes, specChange(f))

@@ -32,7 +32,7 @@ func (c *Comparison) handOver(ctx context.Context, client *kube.Client, env *v1a
 	target.Facts = slices.DeleteFunc(slices.Clone(target.Facts), func(f parity.Fact) bool {
 		return parity.IsVariable(f.Key) // the operator sees no variables: they are in Secrets
 	})
-	facts, err := target.Lock(c.Rules)
+	facts, err := target.Lock(c.Rules, c.hide)
 	if err != nil {
 		return err
 	}

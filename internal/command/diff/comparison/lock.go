@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -35,6 +36,8 @@ func NewLock(ctx context.Context, w *workspace.Workspace, source, name string) (
 		return Lock{}, err
 	}
 	facts.Name = cmp.Or(name, facts.Name)
-	content, err := facts.Lock(rules)
-	return Lock{facts.Name, content, len(rules.Known(facts.Facts)), facts.Unread}, err
+	hide := w.Mask()
+	facts.LearnSecrets(hide)
+	content, err := facts.Lock(rules, hide)
+	return Lock{facts.Name, content, len(rules.Known(facts.Facts)), mask.Apply(hide, facts.Unread).Value()}, err
 }

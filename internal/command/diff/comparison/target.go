@@ -14,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/diff/sources"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
@@ -48,15 +49,17 @@ func ReadTarget(
 		named = sources.Named(config.Root, name, paths)
 	}
 	facts, err = sources.Target(ctx, sources.Place{Root: config.Root, Name: name, Rules: rules, Named: named}, paths)
+	hide := mask.New() // errors can quote the target's files
+	facts.LearnSecrets(hide)
 	if errors.Is(err, sources.ErrNothing) {
-		return facts, "", nothingToRead(name, paths, facts.Unread)
+		return facts, "", nothingToRead(name, paths, mask.Apply(hide, facts.Unread).Value())
 	}
 	if facts.Name == "" {
 		facts.Name = strings.TrimSuffix(filepath.Base(paths[0]), filepath.Ext(paths[0]))
 	}
 	if err != nil {
 		return facts, "", problem.New(problem.TargetInvalid, "cannot read the description of %s", cmp.Or(name, paths[0])).
-			Because(err)
+			Because(errors.New(hide.Text(err.Error())))
 	}
 	return facts, fromProject(config, paths[0]), nil
 }

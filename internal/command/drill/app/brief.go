@@ -38,7 +38,7 @@ func TestFailover(ctx context.Context, w *workspace.Workspace, user workspace.Us
 	if err != nil {
 		return nil, err
 	}
-	f := summarize(outcome.Result, outcome.Pages)
+	f := summarize(outcome.Result.Value(), outcome.Pages)
 	if f.Problem == nil {
 		f.Problem = outcome.Failed
 	}

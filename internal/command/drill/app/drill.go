@@ -9,8 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/advice"
@@ -22,6 +20,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -45,7 +44,7 @@ type Options struct {
 
 // Outcome is a drill with a verdict.
 type Outcome struct {
-	Result *result.Result
+	Result mask.Masked[*result.Result]
 	// Files are the reports.
 	Files []string
 	// Pages has the figures of the pages that were requested in place of a file.
@@ -65,7 +64,8 @@ type drill struct {
 
 // Drill tests the apps of a project, and writes the reports.
 func Drill(ctx context.Context, w *workspace.Workspace, ui workspace.User, o Options) (*Outcome, error) {
-	checked, err := o.Check()
+	hide := w.Mask()
+	checked, err := o.Check(hide)
 	if err == nil {
 		err = w.FollowName(ctx) // before the lock, which belongs to a project
 	}
@@ -108,14 +108,18 @@ func Drill(ctx context.Context, w *workspace.Workspace, ui workspace.User, o Opt
 	}
 	done := d.run.Result
 	done.Seconds = time.Since(done.Began).Round(100 * time.Millisecond).Seconds()
-	files, err := done.Save(o.Folder)
-	return &Outcome{Result: done, Files: files, Pages: d.run.Pages, Failed: errors.Join(tidied, err)}, nil
+	masked, pages := mask.Apply(hide, done), mask.Apply(hide, d.run.Pages).Value()
+	files, err := result.Save(o.Folder, masked)
+	return &Outcome{Result: masked, Files: files, Pages: pages, Failed: errors.Join(tidied, err)}, nil
 }
 
-// Check checks all that needs no cluster, and returns the options of the runner.
-func (o Options) Check() (checked runner.Options, err error) {
+// Check checks all that needs no cluster, and returns the options of the runner. It adds the secrets of the command
+// and of the requests to the mask.
+func (o Options) Check(hide *mask.Set) (checked runner.Options, err error) {
+	hide.LearnCommand(o.Command)
 	checked = runner.Options{
-		Command: o.Command, Limit: o.Limit, Brief: o.Brief, Libraries: advice.Libraries(), Repeat: o.repeat,
+		Command: o.Command, Limit: o.Limit, Brief: o.Brief, Libraries: advice.Libraries(), Mask: hide,
+		Repeat: func(c plan.Case) string { return o.repeat(hide, c) },
 	}
 	if checked.Plan, err = plan.New(o.Choice); err != nil {
 		return checked, problem.New(problem.Usage, "%s", err)
@@ -129,7 +133,9 @@ func (o Options) Check() (checked runner.Options, err error) {
 		}
 	}
 	if o.Requests != "" {
-		checked.File, err = readRequests(o.Requests)
+		if checked.File, err = readRequests(o.Requests); err == nil {
+			hide.Learn(checked.File.Secrets()...)
+		}
 	}
 	return checked, err
 }
@@ -166,28 +172,4 @@ func (d *drill) question(p plan.Plan) string {
 		data = "They get hundreds of requests, and can send mail or call other services for each. " + data
 	}
 	return fmt.Sprintf("This will "+what+". %s Continue?", d.stage.Env.Name, data)
-}
-
-var plainWord = regexp.MustCompile(`^[\w./:=@+-]+$`)
-
-// repeat returns the command that runs one case again.
-func (o Options) repeat(c plan.Case) string {
-	words := []string{"pawskind", "drill", "app"}
-	for _, flag := range [][2]string{{"--requests", o.Requests}, {"--like", o.Like}} {
-		if flag[1] != "" {
-			words = append(words, flag[:]...)
-		}
-	}
-	if o.Limit != DefaultLimit {
-		words = append(words, "--limit", o.Limit.String())
-	}
-	if words = append(words, c.Flags()...); len(o.Command) > 0 {
-		words = append(append(words, "--"), o.Command...)
-	}
-	for i, word := range words {
-		if !plainWord.MatchString(word) {
-			words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(words, " ")
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images/appimages"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/drill"
 )
@@ -29,6 +30,7 @@ type User interface {
 
 // Outcome is a drill with at least one judged run.
 type Outcome struct {
+	// Result is masked.
 	Result drill.Result
 	// Files are the reports.
 	Files []string
@@ -69,21 +71,24 @@ func Drill(ctx context.Context, w *workspace.Workspace, user User, o Options) (*
 	if err != nil {
 		return nil, err
 	}
+	hide := w.Mask()
 	result, _, failed := progress.During(user, func(p *progress.Progress) (drill.Result, error) {
 		project := Project{
 			Workspace: w, Progress: p, Client: client, Env: env, Image: image, Writers: o.Writers,
 		}
 		return project.Run(ctx, scenario, o.Runs, func(run drill.JudgedRun) {
 			p.Clear()
-			user.ShowRun(run)
+			w.LearnSecretsFile(hide) // a run can rotate the secrets
+			user.ShowRun(mask.Apply(hide, run).Value())
 		})
 	})
 	if len(result.Runs) == 0 {
 		return nil, failed
 	}
-	files, err := report.Save(o.Folder, result)
+	masked := mask.Apply(hide, result)
+	files, err := report.Save(o.Folder, masked)
 	if err != nil {
 		return nil, err
 	}
-	return &Outcome{result, files, failed}, nil
+	return &Outcome{masked.Value(), files, failed}, nil
 }

@@ -6,9 +6,8 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
-	"maps"
+	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -69,13 +68,18 @@ func Find(ctx context.Context, w *workspace.Workspace, command []string) (*Stage
 		return nil, err
 	}
 	if len(command) > 0 && s.outside == thisMachine {
-		s.outside = runner.Hider(s.allSecrets())(strings.Join(command, " "))
+		s.outside = nameOf(command, s.endpoints, s.names)
 	}
 	return s, s.readTrust(ctx)
 }
 
-func (s *Stage) allSecrets() []string {
-	return slices.Concat(slices.Collect(maps.Values(s.secrets)), s.workspace.Config.Stack.Secrets)
+// nameOf returns the name of the user's command as an app: its first word, unless an app has that name.
+func nameOf(command []string, endpoints []endpoint, apps []string) string {
+	name := filepath.Base(command[0])
+	if slices.Contains(apps, name) || slices.ContainsFunc(endpoints, func(e endpoint) bool { return e.app == name }) {
+		return name + " (the command)"
+	}
+	return name
 }
 
 // Open connects to the agents. Close ends all that they do for the drill.
@@ -99,7 +103,6 @@ func (s *Stage) Describe() runner.Layout {
 	l := runner.Layout{
 		Hosts: map[string][]string{}, Services: map[string][]string{},
 		Synchronous: s.Env.Spec.Postgres.SynchronousMode != v1alpha1.SynchronousOff,
-		Secrets:     s.allSecrets(),
 	}
 	members := map[string]int32{naming.Postgres: s.Env.Spec.Postgres.Replicas, naming.Redis: s.Env.Spec.Redis.Replicas}
 	for database, count := range members {

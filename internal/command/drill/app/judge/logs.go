@@ -21,6 +21,9 @@ var (
 	colour   = regexp.MustCompile("\x1b\\[[0-9;]*m")
 )
 
+// WithoutColours removes the colours of a terminal from a text.
+func WithoutColours(text string) string { return colour.ReplaceAllString(text, "") }
+
 // complaints returns the first two errors of a log and its last one. Those that an app also logs without a fault are
 // left out.
 func complaints(log, usual []string) []string {
@@ -31,7 +34,7 @@ func complaints(log, usual []string) []string {
 		seen[shape(line)] = true
 	}
 	for _, line := range log {
-		plain := colour.ReplaceAllString(line, "")
+		plain := WithoutColours(line)
 		if seen[shape(line)] || frame.MatchString(plain) || !complaint.MatchString(emptyField.ReplaceAllString(plain, "$2")) {
 			continue
 		}

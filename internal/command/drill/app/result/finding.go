@@ -1,6 +1,7 @@
 package result
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
@@ -80,8 +81,8 @@ type Finding struct {
 	First string `json:"first,omitempty"`
 	Evidence
 	Advice
-	// Repeat is the command that repeats it.
-	Repeat string `json:"repeat"`
+	// Repeat is the command that repeats it. It has a variable of the shell in the place of each secret.
+	Repeat string `json:"repeat" mask:"known"`
 	// Queue is the database that has the jobs, if the finding is about one.
 	Queue string `json:"-"`
 	// Cases are all that have shown it.
@@ -119,7 +120,7 @@ type Advice struct {
 	// Join says how to apply the fix beside an earlier one that changes the same URL.
 	Join string `json:"join,omitempty"`
 	// Code is the pattern of the fix, as the lines of a diff.
-	Code string `json:"code,omitempty"`
+	Code string `json:"code,omitempty" mask:"-"`
 	// Price is what the fix costs.
 	Price string `json:"price,omitempty"`
 	// Where is the file and line to change.
@@ -159,6 +160,20 @@ func (a Advice) Text() string {
 	return text + ". Likely: " + a.Proof
 }
 
+var secretVariable = regexp.MustCompile(`"\$\{(\w+):\?\}"`)
+
+// toSet says which variables the command in Repeat needs, or nothing.
+func (f Finding) toSet() string {
+	var names []string
+	for _, match := range secretVariable.FindAllStringSubmatch(f.Repeat, -1) {
+		names = append(names, match[1])
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return "reports show no secrets: set " + List(names) + " in your shell before you repeat it"
+}
+
 // Details returns the lines below a finding's summary, each with its label. A text can have several lines.
 func (f Finding) Details() (lines [][2]string) {
 	var by []string
@@ -179,7 +194,7 @@ func (f Finding) Details() (lines [][2]string) {
 		{"when", f.When}, {"also", strings.Join(f.Also, "; ")}, {"why", f.Why}, {"first", f.First},
 		{"client", strings.Join(by, "; ")}, {"sent", f.Statement}, {"server", f.ServerError},
 		{"log", strings.Join(f.LogLines, "\n")}, {"tried", strings.Join(f.Refused, "\n")}, {"fix", fix},
-		{"join", f.Join}, {"code", f.Code}, {"price", f.Price}, {"repeat", f.Repeat},
+		{"join", f.Join}, {"code", f.Code}, {"price", f.Price}, {"repeat", f.Repeat}, {"secret", f.toSet()},
 	} {
 		if line[1] != "" {
 			lines = append(lines, line)

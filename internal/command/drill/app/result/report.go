@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/htmlreport"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -84,8 +85,8 @@ func suiteOf(a *App, drill Verdict) junitSuite {
 	return s
 }
 
-// WriteJUnit writes the result as JUnit XML, with a suite for each app.
-func (r *Result) WriteJUnit(out io.Writer) error {
+// writeJUnit writes the result as JUnit XML, with a suite for each app.
+func (r *Result) writeJUnit(out io.Writer) error {
 	all := struct {
 		XMLName xml.Name     `xml:"testsuites"`
 		Name    string       `xml:"name,attr"`
@@ -103,7 +104,8 @@ func (r *Result) WriteJUnit(out io.Writer) error {
 }
 
 // Save writes the result into a folder as HTML, JSON and JUnit XML, and returns the files.
-func (r *Result) Save(folder string) (files []string, err error) {
+func Save(folder string, masked mask.Masked[*Result]) (files []string, err error) {
+	r := masked.Value()
 	if err := confined.MkdirAll(folder, 0o755); err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot create %s", folder).Because(err)
 	}
@@ -111,7 +113,7 @@ func (r *Result) Save(folder string) (files []string, err error) {
 	for ending, write := range map[string]func(io.Writer) error{
 		".html": func(out io.Writer) error { return reportPage.Execute(out, r) },
 		".json": func(out io.Writer) error { return json.NewEncoder(out).Encode(r) },
-		".xml":  r.WriteJUnit,
+		".xml":  r.writeJUnit,
 	} {
 		file, err := confined.Create(base + ending)
 		if err == nil {

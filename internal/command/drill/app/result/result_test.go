@@ -43,7 +43,7 @@ func TestWriteJUnit_FailsUnlessTheDrillPassed(t *testing.T) {
 	counts := func() (failures, errors int) {
 		r.Judge()
 		var text strings.Builder
-		require.NoError(t, r.WriteJUnit(&text))
+		require.NoError(t, r.writeJUnit(&text))
 		var read struct {
 			Suite junitSuite `xml:"testsuite"`
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // WriteNotTested writes what a drill proves nothing about.
@@ -19,7 +21,8 @@ func WriteNotTested(out io.Writer, list []string) {
 }
 
 // WriteText writes the result for a terminal. symbol chooses between a sign and a word.
-func (r *Result) WriteText(out io.Writer, symbol func(sign, word string) string) {
+func WriteText(out io.Writer, masked mask.Masked[*Result], symbol func(sign, word string) string) {
+	r := masked.Value()
 	write := func(sign string, list []Finding) {
 		for _, f := range list {
 			fmt.Fprintln(out, sign, f.Summary)

@@ -102,7 +102,7 @@ func (r *Run) noteResolvers(job task) {
 
 // ask completes the evidence of a finding, and returns the offers for it.
 func (r *Run) ask(ctx context.Context, app string, f *result.Finding, e advice.Evidence) *question {
-	database, hide := f.Fault.Database, r.hider()
+	database := f.Fault.Database
 	if e.Write, e.Process = f.Fault.Write, f.Process; f.Greeting != "" {
 		e.Greetings = []string{f.Greeting}
 	}
@@ -117,7 +117,7 @@ func (r *Run) ask(ctx context.Context, app string, f *result.Finding, e advice.E
 		}
 	}
 	f.Advice = result.Advice{Driver: client.Top().Name, DriverVersion: client.Top().Version, Confidence: result.None}
-	f.Process, f.ServerError, f.Client = judge.Shorten(hide(f.Process)), hide(f.ServerError), hide(f.Client)
+	f.Process = judge.Shorten(r.Mask.Text(f.Process))
 	line := func(variable string) string { return r.stage.Where(ctx, app, variable) }
 	var settings []string
 	for _, v := range advice.Settings(variables, database, f.Space, r.layout.Hosts[database]) {

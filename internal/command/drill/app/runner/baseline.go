@@ -315,7 +315,7 @@ func (r *Run) noteUnseen() {
 		}
 		if seldom := r.baseline.Habits[u].Seldom; len(seldom) > 0 {
 			r.Result.Skip("%s: whether it goes on with what it sends less than once a second, such as %s", u.App,
-				judge.Shorten(seldom[0]))
+				judge.Shorten(r.Mask.Text(seldom[0])))
 		}
 	}
 	for _, app := range r.Result.Apps {

@@ -307,7 +307,7 @@ func (r *Run) announce(trials []*trial) {
 				key := fmt.Sprint(app, f.Kind, f.Cause, f.Fault.Database)
 				if t.outcome.Until.IsZero() && !r.quiet && !slices.Contains(r.announced, key) {
 					r.announced = append(r.announced, key)
-					r.progress.Note("Found: %s (%s)", f.Summary, f.Fault.Title())
+					r.progress.Note("Found: %s (%s)", r.Mask.Text(f.Summary), r.Mask.Text(f.Fault.Title()))
 				}
 			}
 		}

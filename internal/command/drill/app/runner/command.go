@@ -10,13 +10,14 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/judge"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/sleep"
 )
 
 // command runs the user's tests or load again and again. Its methods do nothing if it is nil.
 type command struct {
 	words  []string
-	hide   func(string) string
+	hide   *mask.Set
 	cancel context.CancelFunc
 	done   chan struct{}
 
@@ -25,7 +26,7 @@ type command struct {
 	newest *judge.Run
 }
 
-func newCommand(words []string, hide func(string) string) *command {
+func newCommand(words []string, hide *mask.Set) *command {
 	if len(words) == 0 {
 		return nil
 	}
@@ -33,7 +34,7 @@ func newCommand(words []string, hide func(string) string) *command {
 }
 
 // commandLine returns the command for reports.
-func (r *Run) commandLine() string { return r.hider()(strings.Join(r.Command, " ")) }
+func (r *Run) commandLine() string { return strings.Join(r.Mask.Command(r.Command), " ") }
 
 func (c *command) start(ctx context.Context) {
 	if c == nil || c.cancel != nil {
@@ -59,19 +60,27 @@ func (c *command) once(ctx context.Context) judge.Run {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // npm and make do not pass a signal on
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	if err := cmd.Run(); err != nil && (cmd.ProcessState == nil || !cmd.ProcessState.Success()) {
-		line := judge.Complaint(strings.Split(c.hide(string(output.kept)), "\n"))
+		line := judge.Complaint(strings.Split(c.hide.Text(judge.WithoutColours(string(output.kept))), "\n"))
 		one.Failure = strings.TrimSuffix(err.Error()+": "+line, ": ")
 	}
 	one.End = time.Now()
 	return one
 }
 
-// tail keeps the end of an output.
-type tail struct{ kept []byte }
+// tail keeps the end of an output. It drops the rest of a line that it has cut: a part of a secret is not recognized.
+type tail struct {
+	kept []byte
+	// cut is set until that line ends.
+	cut bool
+}
 
 func (t *tail) Write(p []byte) (int, error) {
 	if t.kept = append(t.kept, p...); len(t.kept) > 16<<10 {
-		t.kept = bytes.Clone(t.kept[len(t.kept)-8<<10:])
+		t.kept, t.cut = bytes.Clone(t.kept[len(t.kept)-8<<10:]), true
+	}
+	if t.cut {
+		_, rest, ended := bytes.Cut(t.kept, []byte("\n"))
+		t.kept, t.cut = rest, !ended
 	}
 	return len(p), nil
 }

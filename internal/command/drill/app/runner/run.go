@@ -19,6 +19,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/requests"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -37,6 +38,8 @@ type Options struct {
 	Libraries []advice.Library
 	// Repeat returns the command that runs one case again.
 	Repeat func(plan.Case) string
+	// Mask knows the secrets. The run masks what it cuts or prints; the writers of reports take a masked Result.
+	Mask *mask.Set
 }
 
 // Run is one drill.
@@ -95,7 +98,7 @@ func New(stage Stage, o Options) (*Run, error) {
 			Apps: []*result.App{}, Databases: o.Plan.Databases, HasRequests: o.File != nil,
 		},
 	}
-	if r.command = newCommand(o.Command, r.hider()); o.File == nil {
+	if r.command = newCommand(o.Command, o.Mask); o.File == nil {
 		r.sender.File = &requests.File{Pages: true}
 	}
 	for _, note := range slices.Concat(r.sender.File.Notes, r.layout.Untested) {
@@ -227,9 +230,7 @@ func (r *Run) collect(trials []*trial) {
 				r.Result.App(name).Trials = append(r.Result.App(name).Trials, *trial)
 			}
 			for _, f := range t.outcome.Findings[name] {
-				if f.Repeat = r.Repeat(f.Fault); r.command != nil {
-					f.Repeat = r.hider()(f.Repeat)
-				}
+				f.Repeat = r.Repeat(f.Fault)
 				r.Result.App(name).Add(f)
 			}
 			for _, note := range t.outcome.Notes[name] {

@@ -15,20 +15,6 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 )
 
-func TestHider_TakesSecretsOut(t *testing.T) {
-	hide := (&Run{layout: Layout{Secrets: []string{"generated-secret"}}}).hider()
-	require.Equal(t, "Error: postgres://shop:***@db password=*** with *** --password ***",
-		hide("Error: postgres://shop:hunter2@db password=hunter3 with generated-secret --password hunter4"))
-	require.Equal(t, "(redis://cache:6379/0)", hide("(redis://cache:6379/0)"))
-}
-
-func TestCommand_ShowsNoSecret(t *testing.T) {
-	r := &Run{layout: Layout{Secrets: []string{"generated-secret"}}}
-	r.Command = []string{"sh", "-c", "echo error: generated-secret; exit 1"}
-	require.Equal(t, "exit status 1: error: ***", newCommand(r.Command, r.hider()).once(t.Context()).Failure)
-	require.NotContains(t, r.commandLine(), "generated-secret")
-}
-
 func TestNoteUnseen_NamesWhatNoFaultWillTest(t *testing.T) {
 	postgres := judge.User{App: "api", Database: "postgres"}
 	r := &Run{

@@ -58,8 +58,6 @@ type Layout struct {
 	Synchronous bool
 	// ChangesCode is set if Change can also apply a diff.
 	ChangesCode bool
-	// Secrets are the values that no report may show.
-	Secrets []string
 	// Untested says what a drill cannot show here.
 	Untested []string
 }

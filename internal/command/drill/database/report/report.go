@@ -56,8 +56,8 @@ type runView struct {
 // fact is another result of a run, shown as text.
 type fact struct{ Name, Text string }
 
-// Write writes the page for a drill's result.
-func Write(w io.Writer, r drill.Result) error {
+// writePage writes the page for a drill's result.
+func writePage(w io.Writer, r drill.Result) error {
 	v := view{
 		Result: r,
 		Style:  template.CSS(htmlreport.Style + style),

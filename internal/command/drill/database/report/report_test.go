@@ -25,7 +25,7 @@ var (
 func pageOf(t *testing.T, r drill.Result) string {
 	t.Helper()
 	var out bytes.Buffer
-	require.NoError(t, Write(&out, r))
+	require.NoError(t, writePage(&out, r))
 	return out.String()
 }
 

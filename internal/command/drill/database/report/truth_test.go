@@ -28,7 +28,7 @@ func TestPicture_ShowsConditionReady(t *testing.T) {
 
 	result := drill.Summarise("leader-kill", "Leader killed", []drill.JudgedRun{{Run: run, Judgement: drill.Judge(run)}})
 	var page strings.Builder
-	require.NoError(t, Write(&page, result))
+	require.NoError(t, writePage(&page, result))
 	for _, text := range []string{
 		"✓ Ready", "✗ not Ready", "the API does not answer", "because &lt;of&gt; that",
 		"Restarts of the application", "✓ 0",
