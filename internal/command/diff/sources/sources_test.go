@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -120,7 +121,7 @@ func TestTarget_NamesUnreadFilesThatAreNewerThanTheLock(t *testing.T) {
 	root := t.TempDir()
 	lock, broken := filepath.Join(root, "parity.lock.yaml"), filepath.Join(root, "docker-compose.staging.yml")
 	facts := parity.Facts{Name: "staging", Facts: []parity.Fact{{Key: "postgres.version", Value: "17"}}}
-	content, err := facts.Lock(parity.BuiltIn())
+	content, err := facts.Lock(parity.BuiltIn(), mask.New())
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(lock, content, 0o600))
 	require.NoError(t, os.WriteFile(broken, []byte("services: ["), 0o600))
