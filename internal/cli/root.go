@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/spf13/cobra"
 
+	"github.com/paws360/pawskind/internal/budget"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -26,7 +26,8 @@ func Run(ctx context.Context, programVersion string, args []string) error {
 	command.SetArgs(args)
 	typed := slices.DeleteFunc(os.Environ(), func(entry string) bool { return !strings.HasPrefix(entry, "PAWSKIND_") })
 	defer consent.Guard(consent.Question{Confirm: r.ui.ConfirmLoss, Notify: r.ui.Note}, slices.Concat(args, typed))()
-	err := command.ExecuteContext(ctx)
+	err := budget.Guard(ctx, func() error { return command.ExecuteContext(ctx) })
+	err = budget.Explain(problem.ConfigInvalid, err)
 	var status problem.Status
 	if errors.As(err, &status) { // the command has printed why
 		return err
