@@ -13,6 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/release"
 	"github.com/paws360/pawskind/internal/problem"
@@ -42,6 +43,7 @@ func Load(workingFolder string, env map[string]string, flags map[string]string) 
 	if file != "" {
 		root = filepath.Dir(file)
 	}
+	defer budget.Watch(file)()
 	confined.Add(root)
 	l := loader{config: At(root)}
 	l.config.File = file

@@ -13,6 +13,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/consent"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
 	"github.com/paws360/pawskind/internal/host/project/detect"
@@ -44,6 +45,7 @@ func (w *Workspace) Desired() (*v1alpha1.PawsEnvironment, error) {
 
 // Read returns the settings with what the project's files declare. It has to fit the data in the folder.
 func Read(ctx context.Context, settings *project.Config, data string) *project.Config {
+	defer budget.Watch(cmp.Or(settings.File, settings.Root))()
 	var stack project.Stack
 	var err error
 	refused := consent.Survey(settings, func() { stack, err = readStack(ctx, settings.WithoutStack(), data) })
