@@ -42,18 +42,15 @@ func CheckSize(content []byte) error {
 }
 
 // Check returns an error if a parsed document is beyond the limits, or has an anchor that contains itself.
+// It visits at most maxAliased nodes more than the file has.
 func Check(document *yaml.Node) error {
-	return CheckTree(document, func(n *yaml.Node) ([]*yaml.Node, *yaml.Node, int) { return n.Content, n.Alias, n.Line })
-}
-
-// CheckTree is Check for the nodes of any library. It visits at most maxAliased nodes more than the file has.
-func CheckTree[N any](document *N, parts func(*N) (content []*N, alias *N, line int)) error {
-	aliased := 0
-	var visit func(node *N, depth int, inAlias bool) error
-	visit = func(node *N, depth int, inAlias bool) error {
-		content, alias, line := parts(node)
+	aliased, aliasedBytes := 0, 0
+	var visit func(node *yaml.Node, depth int, inAlias bool) error
+	visit = func(node *yaml.Node, depth int, inAlias bool) error {
+		line := node.Line
 		if inAlias {
 			aliased++
+			aliasedBytes += len(node.Value)
 		}
 		switch {
 		case depth > maxDepth && inAlias:
@@ -62,10 +59,12 @@ func CheckTree[N any](document *N, parts func(*N) (content []*N, alias *N, line 
 			return fmt.Errorf("line %d: it is nested more than %d deep", line, maxDepth)
 		case aliased > maxAliased:
 			return fmt.Errorf("line %d: its aliases stand for more than %d values", line, maxAliased)
-		case alias != nil:
-			return visit(alias, depth, true)
+		case aliasedBytes > maxBytes:
+			return fmt.Errorf("line %d: its aliases stand for more than %d MiB", line, maxBytes>>20)
+		case node.Alias != nil:
+			return visit(node.Alias, depth, true)
 		}
-		for _, inner := range content {
+		for _, inner := range node.Content {
 			if err := visit(inner, depth+1, inAlias); err != nil {
 				return err
 			}

@@ -20,9 +20,7 @@ func ParseYAML(content []byte) (*yaml.Node, error) {
 	if err := yaml.Unmarshal(content, &document); err != nil || len(document.Content) == 0 {
 		return nil, err
 	}
-	if err := yamltree.CheckTree(&document, func(n *yaml.Node) ([]*yaml.Node, *yaml.Node, int) {
-		return n.Content, n.Alias, n.Line
-	}); err != nil {
+	if err := yamltree.Check(&document); err != nil {
 		return nil, err
 	}
 	resolve(&document)
