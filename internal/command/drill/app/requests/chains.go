@@ -3,20 +3,22 @@ package requests
 import (
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // findNeeds notes for each request the earlier ones whose answers it uses, or with which it shares a random value.
-func (f *File) findNeeds() {
+func (f *File) findNeeds(b *budget.Budget) {
 	sources := map[string]int{} // the request that gives each name its value
 	for i := range f.Requests {
 		r := &f.Requests[i]
-		for _, name := range f.references(strings.Join(r.texts(), "\n"), nil) {
+		for _, name := range f.references(b, strings.Join(r.texts(), "\n"), nil) {
 			if answer := answerOf.FindStringSubmatch(name); answer != nil {
 				name = answer[1] + ".response"
 			}
 			if source, found := sources[name]; found {
 				r.needs = append(r.needs, source)
-			} else if strings.Contains(strings.Join(f.references(f.variables[name].value, nil), " "), "$") {
+			} else if strings.Contains(strings.Join(f.references(b, f.variables[name].value, nil), " "), "$") {
 				sources[name] = i
 			}
 		}
@@ -28,10 +30,12 @@ func (f *File) findNeeds() {
 }
 
 // references adds the names that a text refers to, also by way of variables.
-func (f *File) references(text string, names []string) []string {
-	for _, match := range reference.FindAllStringSubmatch(text, -1) {
+func (f *File) references(b *budget.Budget, text string, names []string) []string {
+	defer b.Nest()()
+	for _, match := range findReferences(b, text) {
+		b.Steps(len(names) / 100) // for the search among them
 		if !slices.Contains(names, match[1]) {
-			names = f.references(f.variables[match[1]].value, append(names, match[1]))
+			names = f.references(b, f.variables[match[1]].value, append(names, match[1]))
 		}
 	}
 	return names
@@ -51,11 +55,13 @@ func (s *Sender) App(request int) string {
 
 // Chains splits the requests into lists that can be sent without each other. Those to one app are in one list.
 func (s *Sender) Chains() (chains [][]int) {
+	apps := make([]string, len(s.File.Requests))
 	for i, r := range s.File.Requests {
+		apps[i] = s.App(i)
 		own := []int{i}
 		chains = slices.DeleteFunc(chains, func(chain []int) bool {
 			joins := slices.ContainsFunc(chain, func(other int) bool {
-				return slices.Contains(r.needs, other) || s.App(other) == s.App(i) && s.App(i) != ""
+				return slices.Contains(r.needs, other) || apps[other] == apps[i] && apps[i] != ""
 			})
 			if joins {
 				own = append(own, chain...)

@@ -5,12 +5,15 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"io"
 	"io/fs"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // File is a list of requests that are sent in a row.
@@ -65,6 +68,7 @@ var (
 // parser reads a file line by line.
 type parser struct {
 	*File
+	budget *budget.Budget
 	folder fs.FS
 	lines  []string
 	// at is the index of the next line.
@@ -73,14 +77,18 @@ type parser struct {
 
 // Parse reads a file. The files that it includes come from the folder.
 func Parse(name string, content []byte, folder fs.FS) (*File, error) {
+	return budget.Run(name, func(b *budget.Budget) (*File, error) { return parse(b, name, content, folder) })
+}
+
+func parse(b *budget.Budget, name string, content []byte, folder fs.FS) (*File, error) {
 	content = bytes.TrimPrefix(content, []byte("\ufeff"))
 	if !utf8.Valid(content) || bytes.IndexByte(content, 0) >= 0 {
 		return nil, &Error{name, 1, "the file is not UTF-8"}
 	}
 	text := strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(content))
-	p := &parser{
-		File: &File{Name: name, variables: environmentOf(folder)}, folder: folder, lines: strings.Split(text, "\n"),
-	}
+	b.Steps(strings.Count(text, "\n"))
+	p := &parser{File: &File{Name: name}, budget: b, folder: folder, lines: strings.Split(text, "\n")}
+	p.variables = p.environment()
 	for p.at < len(p.lines) {
 		if err := p.block(); err != nil {
 			return nil, err
@@ -89,11 +97,22 @@ func Parse(name string, content []byte, folder fs.FS) (*File, error) {
 	if len(p.Requests) == 0 {
 		return nil, &Error{name, 1, "the file has no request, such as POST http://localhost:8080/orders"}
 	}
-	if err := p.checkVariables(); err != nil {
+	if err := p.checkVariables(b); err != nil {
 		return p.File, err
 	}
-	p.findNeeds()
+	p.findNeeds(b)
 	return p.File, nil
+}
+
+// read returns a file of the folder.
+func (p *parser) read(name string) (string, error) {
+	file, err := p.folder.Open(name)
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = file.Close() }()
+	content, err := io.ReadAll(io.LimitReader(file, budget.MaxBytes+1))
+	return p.budget.Text(string(content)), err
 }
 
 // fail returns an error for the line that was read last.
@@ -150,7 +169,7 @@ func (p *parser) request(r Request, line string) error {
 		switch header := headerLine.FindStringSubmatch(line); {
 		case isComment(line):
 		case len(r.Headers) == 0 && strings.ContainsAny(line[:1], "?&/"):
-			r.URL += line
+			r.URL = p.budget.Text(r.URL + line)
 		case header != nil:
 			r.Headers = append(r.Headers, [2]string{header[1], header[2]})
 		case line[0] == '>':
@@ -173,11 +192,11 @@ func (p *parser) body(r Request) error {
 				return err
 			}
 		case included != nil:
-			content, err := fs.ReadFile(p.folder, path.Clean(strings.TrimSpace(included[1])))
+			content, err := p.read(path.Clean(strings.TrimSpace(included[1])))
 			if err != nil {
 				return p.fail("cannot read %s: it must be in the folder of this file, or below", included[1])
 			}
-			lines = append(lines, string(content))
+			lines = append(lines, content)
 		case definition.MatchString(trimmed):
 			defined := definition.FindStringSubmatch(trimmed)
 			p.variables[defined[1]] = variable{p.at, defined[2]}
@@ -202,14 +221,15 @@ func (p *parser) body(r Request) error {
 
 // script reads what follows a request after >. Only assignments from the answer are carried out.
 func (p *parser) script(r *Request, text string) error {
-	first := p.at
-	for strings.Contains(text, "{%") && !strings.Contains(text, "%}") {
+	first, lines := p.at, []string{text}
+	for open := strings.Contains(text, "{%"); open && !strings.Contains(lines[len(lines)-1], "%}"); {
 		line, found := p.next()
 		if !found {
 			return &Error{p.Name, first, "the script has no %}"}
 		}
-		text += "\n" + line
+		lines = append(lines, line)
 	}
+	text = strings.Join(lines, "\n")
 	for _, match := range assignment.FindAllStringSubmatch(text, -1) {
 		r.sets = append(r.sets, [2]string{match[1], cmp.Or(match[2], "headers."+match[3])})
 	}

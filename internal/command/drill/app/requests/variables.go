@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io/fs"
 	"maps"
 	"net/http"
 	"regexp"
@@ -12,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 var (
@@ -24,13 +25,13 @@ var (
 	dynamicNames = []string{"$timestamp", "$isoTimestamp", "$datetime", "$randomInt"}
 )
 
-// environmentOf returns the variables of http-client.env.json for a local environment, or for its only one.
-func environmentOf(folder fs.FS) map[string]variable {
+// environment returns the variables of http-client.env.json for a local environment, or for its only one.
+func (p *parser) environment() map[string]variable {
 	variables := map[string]variable{}
 	for _, file := range []string{"http-client.env.json", "http-client.private.env.json"} {
 		var all map[string]map[string]any
-		content, _ := fs.ReadFile(folder, file)
-		_ = json.Unmarshal(content, &all) // its variables are then reported as undefined
+		content, _ := p.read(file)
+		_ = json.Unmarshal([]byte(content), &all) // its variables are then reported as undefined
 		chosen := []string{"$shared", "development", "dev", "localhost", "local"}
 		if len(all) == 1 {
 			chosen = slices.Collect(maps.Keys(all))
@@ -44,24 +45,38 @@ func environmentOf(folder fs.FS) map[string]variable {
 	return variables
 }
 
+// referenceSteps is the work for one reference, which several regular expressions read.
+const referenceSteps = 5
+
+// findReferences returns the references of a text, each with its name.
+func findReferences(b *budget.Budget, text string) [][]string {
+	found := reference.FindAllStringSubmatch(text, budget.MaxSteps/referenceSteps+1)
+	b.Steps(referenceSteps * len(found))
+	return found
+}
+
 // checkVariables returns an error for the first variable that would have no value when its request is sent.
-func (f *File) checkVariables() error {
-	var answered, set []string
+func (f *File) checkVariables(b *budget.Budget) error {
+	answered, set := map[string]bool{}, map[string]bool{}
 	var check func(text string, line int, within []string) error
 	check = func(text string, line int, within []string) error {
-		for _, match := range reference.FindAllStringSubmatch(text, -1) {
+		defer b.Nest()()
+		if len(within) > 0 {
+			b.Bytes(len(text))
+		}
+		for _, match := range findReferences(b, text) {
 			name, cause := match[1], ""
 			word, _, _ := strings.Cut(name, " ")
 			defined, known := f.variables[name]
 			switch answer := answerOf.FindStringSubmatch(name); {
-			case slices.Contains(set, name) || slices.Contains(markNames, word) || slices.Contains(dynamicNames, word):
+			case set[name] || slices.Contains(markNames, word) || slices.Contains(dynamicNames, word):
 			case slices.Contains(within, name):
 				cause = "refers to itself"
 			case known:
 				if err := check(defined.value, defined.line, append(within, name)); err != nil {
 					return err
 				}
-			case answer != nil && !slices.Contains(answered, answer[1]):
+			case answer != nil && !answered[answer[1]]:
 				cause = "needs an earlier request with the comment # @name " + answer[1]
 			case strings.HasPrefix(name, "$"):
 				cause = "is not supported; these are: $uuid, " + strings.Join(dynamicNames, ", ")
@@ -80,9 +95,9 @@ func (f *File) checkVariables() error {
 				return err
 			}
 		}
-		answered = append(answered, r.Name)
+		answered[r.Name] = true
 		for _, assigned := range r.sets {
-			set = append(set, assigned[0])
+			set[assigned[0]] = true
 		}
 	}
 	return nil
@@ -106,14 +121,25 @@ type received struct {
 	body   []byte
 }
 
+// expand replaces the references of a text. It has a budget of its own, because answers can be long.
 func (s *scope) expand(text string) string {
-	return reference.ReplaceAllStringFunc(text, func(match string) string {
+	expanded, err := budget.Run(s.file.Name, func(b *budget.Budget) (string, error) { return s.replace(b, text), nil })
+	if err != nil {
+		s.missing = err
+		return unknownValue
+	}
+	return expanded
+}
+
+func (s *scope) replace(b *budget.Budget, text string) string {
+	defer b.Nest()()
+	return b.Replace(reference, text, func(match string) string {
 		name := reference.FindStringSubmatch(match)[1]
 		if value, known := s.values[name]; known {
 			return value
 		}
 		if defined, known := s.file.variables[name]; known {
-			s.values[name] = s.expand(defined.value)
+			s.values[name] = s.replace(b, defined.value)
 			return s.values[name]
 		}
 		if strings.HasPrefix(name, "$") {
