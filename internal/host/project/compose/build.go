@@ -20,6 +20,7 @@ func (r *reader) addBuildInputs(app *project.App, s types.ServiceConfig, before 
 	all := r.project.AllServices() // a base image often has a profile, so that it does not run
 	useService := func(word, name string) {
 		if other := all[name]; other.Build != nil && !slices.Contains(before, name) {
+			r.budget.Steps(buildSteps)
 			used := project.App{Name: project.ValidName(name), Container: &project.Container{}}
 			r.build(&used, other, before...)
 			app.Uses[word] = used

@@ -12,6 +12,9 @@ import (
 	"github.com/compose-spec/compose-go/v2/loader"
 	"github.com/compose-spec/compose-go/v2/tree"
 	"github.com/sirupsen/logrus"
+
+	"github.com/paws360/pawskind/internal/budget"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // Numbers that stand for a variable without a value. No service is declared with them.
@@ -25,6 +28,14 @@ const (
 // shell or .env, have no effect. A variable without value and default stays as ${NAME}. Files that env_file names are
 // not read.
 func LoadElsewhere(ctx context.Context, root string, files []string, values map[string]string) (*Project, error) {
+	return limited(project.Relative(files[len(files)-1]), func(b *budget.Budget) (*Project, error) {
+		return loadElsewhere(ctx, b, root, files, values)
+	})
+}
+
+func loadElsewhere(
+	ctx context.Context, b *budget.Budget, root string, files []string, values map[string]string,
+) (*Project, error) {
 	root, err := filepath.Abs(root)
 	if err != nil {
 		return nil, err
@@ -34,6 +45,9 @@ func LoadElsewhere(ctx context.Context, root string, files []string, values map[
 	defer logrus.SetOutput(out)
 	lines, err := readLines(root, files)
 	if err != nil {
+		return nil, unreadable(files[0], err)
+	}
+	if _, err := lines.namedFiles(naming{budget: b, env: values, elsewhere: true}); err != nil {
 		return nil, unreadable(files[0], err)
 	}
 	env := maps.Clone(values)
@@ -46,7 +60,7 @@ func LoadElsewhere(ctx context.Context, root string, files []string, values map[
 	options, err := cli.NewProjectOptions(files, cli.WithWorkingDirectory(filepath.Dir(files[0])),
 		func(o *cli.ProjectOptions) error { o.Environment = env; return nil },
 		cli.WithName("elsewhere"), cli.WithDefaultProfiles(), cli.WithConsistency(false), cli.WithoutEnvironmentResolution,
-		cli.WithoutLabelsResolution, cli.WithLoadOptions(acceptUnset))
+		cli.WithoutLabelsResolution, cli.WithLoadOptions(acceptUnset), chargeInterpolation(b))
 	if err != nil {
 		return nil, unreadable(files[0], err)
 	}

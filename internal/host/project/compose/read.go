@@ -18,8 +18,10 @@ import (
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/project/dockerfile"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
@@ -34,14 +36,32 @@ func Read(ctx context.Context, root, file string, databases Databases) (project.
 func ReadWith(
 	ctx context.Context, root, file string, more project.ComposeOptions, databases Databases,
 ) (project.Stack, error) {
-	loaded, err := load(ctx, request{root: root, file: file, name: databases.Joined, ComposeOptions: more})
+	q := request{root: root, file: file, name: databases.Joined, ComposeOptions: more}
+	return limited(file, func(b *budget.Budget) (project.Stack, error) { return readStack(ctx, b, q, databases) })
+}
+
+func readStack(ctx context.Context, b *budget.Budget, q request, databases Databases) (project.Stack, error) {
+	loaded, err := load(ctx, b, q)
 	if err != nil {
 		return project.Stack{}, err
 	}
-	r := newReader(loaded.root, loaded.Project, loaded.lines, databases)
+	for _, s := range loaded.Services {
+		if s.Build == nil {
+			continue
+		}
+		name := project.Relative(dockerfilePath(s.Build))
+		if s.Build.DockerfileInline != "" {
+			name = q.file
+		}
+		if err := dockerfile.Check(name, dockerfileText(s.Build)); err != nil {
+			return project.Stack{}, err
+		}
+	}
+	r := newReader(b, loaded, databases)
 	for name := range databases.Choices {
 		if _, found := loaded.Services[name]; !found {
-			return project.Stack{}, problem.New(problem.ConfigInvalid, "databases names %s, which %s does not have", name, file)
+			return project.Stack{}, problem.New(problem.ConfigInvalid, "databases names %s, which %s does not have",
+				name, q.file)
 		}
 	}
 	if databases.Joined != "" {
@@ -89,7 +109,8 @@ func BaseImage(s types.ServiceConfig) string {
 
 // Load loads a Compose file and those that docker compose would merge into it. Variables and files may be missing.
 func Load(ctx context.Context, root, file string, more project.ComposeOptions) (*Project, error) {
-	return load(ctx, request{root: root, file: file, incomplete: true, ComposeOptions: more})
+	q := request{root: root, file: file, incomplete: true, ComposeOptions: more}
+	return limited(file, func(b *budget.Budget) (*Project, error) { return load(ctx, b, q) })
 }
 
 // request says what to load. name is that of the project; empty for its usual one.
@@ -99,7 +120,7 @@ type request struct {
 	project.ComposeOptions
 }
 
-func load(ctx context.Context, q request) (*Project, error) {
+func load(ctx context.Context, b *budget.Budget, q request) (*Project, error) {
 	file, name, incomplete := q.file, q.name, q.incomplete
 	root, err := filepath.Abs(q.root)
 	if err != nil {
@@ -114,7 +135,7 @@ func load(ctx context.Context, q request) (*Project, error) {
 	if !filepath.IsAbs(file) {
 		location = filepath.Join(root, file)
 	}
-	options, err := projectOptions(location, name)
+	options, err := projectOptions(b, location, name)
 	if err != nil {
 		return nil, unreadable(file, err)
 	}
@@ -131,7 +152,7 @@ func load(ctx context.Context, q request) (*Project, error) {
 	lines, err := readLines(root, options.ConfigPaths)
 	var named []string
 	if err == nil {
-		named, err = lines.namedFiles(options.Environment)
+		named, err = lines.namedFiles(naming{budget: b, env: options.Environment})
 	}
 	if err != nil {
 		return nil, unreadable(file, err)
@@ -166,7 +187,7 @@ func isEmpty(file string) bool {
 
 // projectOptions finds the files and variables that belong to a Compose file. Without a name, the project has its usual
 // one.
-func projectOptions(file, name string) (*cli.ProjectOptions, error) {
+func projectOptions(b *budget.Budget, file, name string) (*cli.ProjectOptions, error) {
 	if _, err := os.Stat(file); err != nil {
 		return nil, err
 	}
@@ -178,7 +199,11 @@ func projectOptions(file, name string) (*cli.ProjectOptions, error) {
 		cli.WithWorkingDirectory(filepath.Dir(file)),
 		cli.WithOsEnv,
 		cli.WithEnvFiles(),
-		cli.WithDotEnv,
+		func(o *cli.ProjectOptions) error {
+			chargeEnvFiles(b, o.EnvFiles, o.Environment.Resolve)
+			return cli.WithDotEnv(o)
+		},
+		chargeInterpolation(b),
 		cli.WithDefaultProfiles(),
 		cli.WithName(name),
 	)

@@ -9,11 +9,13 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // reader translates the services of one project.
 type reader struct {
+	budget *budget.Budget
 	// root is the absolute path of the project's folder, and real the same without links.
 	root, real string
 	project    *types.Project
@@ -35,12 +37,12 @@ type reader struct {
 }
 
 // newReader returns a reader. databases decide how its databases run.
-func newReader(root string, loaded *types.Project, l lines, databases Databases) *reader {
+func newReader(b *budget.Budget, loaded *Project, databases Databases) *reader {
 	r := &reader{
-		root: root, real: root, project: loaded, lines: l,
+		budget: b, root: loaded.root, real: loaded.root, project: loaded.Project, lines: loaded.lines,
 		apps: map[string]string{}, roles: map[string]string{}, replaced: map[string][]*member{},
 	}
-	if real, err := filepath.EvalSymlinks(root); err == nil {
+	if real, err := filepath.EvalSymlinks(r.root); err == nil {
 		r.real = real
 	}
 	for name, s := range loaded.Services {

@@ -9,12 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/template"
 	"github.com/compose-spec/compose-go/v2/types"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/project/variables"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -75,40 +76,65 @@ func checkReadable(path string) error {
 }
 
 // namedFiles returns the files that the Compose files name for compose-go to read, also those that these name. It
-// refuses one that cannot be read to its end.
-func (l lines) namedFiles(env types.Mapping) ([]string, error) {
-	n := naming{env: env, followed: map[[2]string]bool{}}
+// refuses one that cannot be read to its end, and charges what compose-go will do with them.
+func (l lines) namedFiles(n naming) ([]string, error) {
+	n.followed, n.needs = map[[2]string]bool{}, map[string]map[string]bool{}
 	for _, f := range l.files {
+		leave := n.budget.In(f.name)
 		n.read(f.root, l.folder)
+		leave()
 	}
+	chargePaths(n.budget, n.needs)
 	return n.files, n.err
 }
 
 type naming struct {
-	env      types.Mapping
-	files    []string
-	followed map[[2]string]bool
-	err      error
+	budget *budget.Budget
+	env    types.Mapping
+	// elsewhere is set if the files of services are not read, and their dependencies not checked.
+	elsewhere bool
+	files     []string
+	followed  map[[2]string]bool
+	// needs has the dependencies of each service.
+	needs map[string]map[string]bool
+	err   error
 }
 
 // read adds the files of a document whose paths start in a folder.
 func (n *naming) read(document *yaml.Node, folder string) {
+	walk(document, nil, func(scalar *yaml.Node) { variables.Charge(n.budget, scalar.Value) })
 	for _, entry := range yamltree.Items(yamltree.Get(document, "include")) {
-		n.add(yamltree.Get(entry, "env_file"), folder)
+		n.addEnvFiles(yamltree.Get(entry, "env_file"), folder)
 		files := n.add(cmp.Or(yamltree.Get(entry, "path"), entry), folder)
 		own := n.add(yamltree.Get(entry, "project_directory"), folder)
 		for _, file := range files {
 			inner := append(own, filepath.Dir(file))[0]
-			n.add(&yaml.Node{Kind: yaml.ScalarNode, Value: ".env"}, inner)
+			n.addEnvFiles(&yaml.Node{Kind: yaml.ScalarNode, Value: ".env"}, inner)
 			n.follow(file, inner)
 		}
 	}
-	for _, service := range yamltree.Pairs(yamltree.Get(document, "services")) {
-		n.add(yamltree.Get(service, "env_file"), folder)
-		n.add(yamltree.Get(service, "label_file"), folder)
+	for name, service := range yamltree.Pairs(yamltree.Get(document, "services")) {
+		if !n.elsewhere {
+			n.addEnvFiles(yamltree.Get(service, "env_file"), folder)
+			n.addEnvFiles(yamltree.Get(service, "label_file"), folder)
+			n.addNeeds(name, dependencies(service))
+		}
 		for _, file := range n.add(yamltree.Get(service, "extends", "file"), folder) {
 			n.follow(file, filepath.Dir(file))
 		}
+	}
+}
+
+func (n *naming) addEnvFiles(node *yaml.Node, folder string) {
+	chargeEnvFiles(n.budget, n.add(node, folder), n.env.Resolve)
+}
+
+func (n *naming) addNeeds(service string, others []string) {
+	if n.needs[service] == nil {
+		n.needs[service] = map[string]bool{}
+	}
+	for _, other := range others {
+		n.needs[service][other] = true
 	}
 }
 
@@ -118,11 +144,15 @@ func (n *naming) follow(file, folder string) {
 		return
 	}
 	n.followed[place] = true
+	defer n.budget.In(project.Relative(file))()
+	n.budget.Steps(fileSteps)
 	var document yaml.Node
 	if content, err := confined.ReadFile(file); err == nil { // compose-go reports a missing one
-		if n.err = yamltree.Unmarshal(content, &document); n.err == nil {
-			n.read(&document, folder)
+		if err := yamltree.Unmarshal(content, &document); err != nil {
+			n.err = fmt.Errorf("%s: %w", filepath.Base(file), err)
+			return
 		}
+		n.read(&document, folder)
 	}
 }
 
@@ -132,7 +162,7 @@ func (n *naming) add(node *yaml.Node, folder string) (paths []string) {
 		return nil
 	}
 	walk(node, nil, func(scalar *yaml.Node) {
-		path, _ := template.Substitute(scalar.Value, n.env.Resolve) // compose-go reports a wrong one
+		path, _ := variables.Substitute(n.budget, scalar.Value, n.env.Resolve) // compose-go reports a wrong one
 		if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(path, "~") {
 			path = home + path[1:]
 		}

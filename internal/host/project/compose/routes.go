@@ -29,6 +29,7 @@ func (r *reader) behind(l listener, depth int) (servers []*member, to project.Ta
 	complete = true
 	var found []project.Target
 	for _, server := range l.servers {
+		r.budget.Steps(serverSteps)
 		i := slices.IndexFunc(r.members, func(m *member) bool { return isCalled(m.ServiceConfig, server.host) })
 		if i < 0 || depth > maxProxies {
 			complete = false

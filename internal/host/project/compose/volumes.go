@@ -33,6 +33,7 @@ func isHostFolder(path string) bool {
 // volumes returns the volumes and mounts of a service. Files outside of the project are among its files, because only
 // folders can be mounted into the nodes.
 func (r *reader) volumes(s types.ServiceConfig, visited ...string) []project.Volume {
+	r.budget.Steps(volumeSteps * (1 + len(s.Volumes)))
 	list := r.watched(s)
 	for _, v := range s.Volumes {
 		volume := project.Volume{Target: v.Target, ReadOnly: v.ReadOnly}

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/dotenv"
-
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/project/variables"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -126,7 +126,9 @@ func (t *tree) examples(folder string) (values map[string]string, file string) {
 		if !slices.Contains(t.folders[folder], name) {
 			continue
 		}
-		values, err := dotenv.UnmarshalWithLookup(t.read(path.Join(folder, name)), nil)
+		var err error
+		values, file := map[string]string{}, path.Join(folder, name)
+		t.limited(file, func(b *budget.Budget) { err = variables.Parse(b, t.read(file), values, variables.None) })
 		if err == nil {
 			return values, name
 		}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -42,6 +43,7 @@ func Find(root string) (Found, error) {
 	if err != nil {
 		return Found{}, problem.New(problem.FileFailed, "cannot find the folder %s", root).Because(err)
 	}
+	defer budget.Watch(root)()
 	t, err := readTree(root)
 	if err != nil {
 		return Found{}, problem.New(problem.FileFailed, "cannot read %s", root).Because(err)
@@ -65,7 +67,7 @@ func Find(root string) (Found, error) {
 		}
 	}
 	publish(f.Services, nil)
-	return f, nil
+	return f, budget.Explain(problem.ConfigInvalid, t.exceeded)
 }
 
 // Stack returns the applications, and the databases for which they have a client.

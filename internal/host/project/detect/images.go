@@ -1,6 +1,7 @@
 package detect
 
 import (
+	"cmp"
 	"path"
 	"regexp"
 	"slices"
@@ -48,6 +49,7 @@ func (t *tree) recipes(modules []module) []recipe {
 			}
 			r := recipe{file: path.Join(folder, name)}
 			r.text = t.read(r.file)
+			t.exceeded = cmp.Or(t.exceeded, dockerfile.Check(r.file, r.text))
 			r.content = dockerfile.Parse(r.text)
 			stage, found := r.content.Find("")
 			isServer := slices.ContainsFunc(r.content.Stages, func(s dockerfile.Stage) bool {

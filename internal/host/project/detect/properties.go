@@ -1,10 +1,15 @@
 package detect
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/paws360/pawskind/internal/budget"
+)
 
 // SpringProperties returns the properties below a prefix, such as spring.flyway, of the Spring Boot application in a
 // folder, for a container with these variables.
 func SpringProperties(folder, prefix string, env map[string]string) (map[string]string, error) {
+	defer budget.Watch(folder)()
 	t, err := readTree(folder)
 	if err != nil {
 		return nil, err
@@ -28,5 +33,5 @@ func SpringProperties(folder, prefix string, env map[string]string) (map[string]
 			found[strings.ReplaceAll(name, "_", "")] = value
 		}
 	}
-	return found, nil
+	return found, t.exceeded
 }

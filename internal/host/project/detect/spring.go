@@ -8,6 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -25,6 +26,7 @@ type setting struct {
 
 // springConfig are the properties that apply to the active profiles.
 type springConfig struct {
+	tree     *tree
 	settings map[string]setting
 	// env are the variables of the container. They override the files.
 	env map[string]string
@@ -38,7 +40,7 @@ type document struct {
 
 // readSpring reads application.yml and its relatives in a module, for a container with these variables.
 func (t *tree) readSpring(module string, env map[string]string) springConfig {
-	c := springConfig{settings: map[string]setting{}, env: env}
+	c := springConfig{tree: t, settings: map[string]setting{}, env: env}
 	folder := path.Join(module, "src/main/resources")
 	for _, at := range []string{folder, path.Join(folder, "config")} {
 		c.apply(t.springDocuments(at, "application"), nil)
@@ -169,19 +171,24 @@ func (c springConfig) get(key string) setting {
 		return setting{value: value}
 	}
 	s := c.settings[key]
-	s.value, _ = c.expand(s.value, 0)
+	s.value, _ = c.expanded(s)
 	return s
 }
 
 var placeholder = regexp.MustCompile(`\$\{([^{}:]+)(?::((?:[^{}]|\$\{[^{}]*\})*))?\}`)
 
-// expand replaces ${name:default} and returns the variables that have neither value nor default.
-func (c springConfig) expand(text string, depth int) (string, []string) {
+// expanded replaces ${name:default} and returns the variables that have neither value nor default.
+func (c springConfig) expanded(s setting) (text string, missing []string) {
+	c.tree.limited(s.place.File, func(b *budget.Budget) { text, missing = c.expand(b, s.value, 0) })
+	return text, missing
+}
+
+func (c springConfig) expand(b *budget.Budget, text string, depth int) (string, []string) {
 	if depth > 5 || !strings.Contains(text, "${") {
 		return text, nil
 	}
 	var missing []string
-	text = placeholder.ReplaceAllStringFunc(text, func(whole string) string {
+	text = b.Replace(placeholder, text, func(whole string) string {
 		match := placeholder.FindStringSubmatch(whole)
 		name, value := match[1], match[2]
 		if v, set := c.env[name]; set {
@@ -196,7 +203,7 @@ func (c springConfig) expand(text string, depth int) (string, []string) {
 			missing = append(missing, name)
 			return ""
 		}
-		v, more := c.expand(value, depth+1)
+		v, more := c.expand(b, value, depth+1)
 		missing = append(missing, more...)
 		return v
 	})
@@ -210,7 +217,7 @@ func (c springConfig) unset() []use {
 		if _, overridden := c.env[variableName(key)]; overridden {
 			continue
 		}
-		_, missing := c.expand(c.settings[key].value, 0)
+		_, missing := c.expanded(c.settings[key])
 		for _, name := range missing {
 			if environmentName.MatchString(name) {
 				uses = append(uses, use{name, c.settings[key].place})

@@ -15,6 +15,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/format/gitignore"
 	"github.com/go-git/go-git/v5/plumbing/format/index"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
 )
 
@@ -26,6 +27,8 @@ type tree struct {
 	// names are the folders, parents before their children.
 	names  []string
 	ignore ignore
+	// exceeded is the error of the first file that exceeded its budget.
+	exceeded error
 }
 
 // skipped are folders without applications of the project: dependencies, build output, tests and examples.
@@ -88,6 +91,16 @@ func depth(name string) int {
 func (t *tree) read(name string) string {
 	content, _ := confined.ReadFile(filepath.Join(t.root, name))
 	return string(content)
+}
+
+// limited calls the reader of a file with a budget. After a file has exceeded one, no more are read.
+func (t *tree) limited(file string, read func(*budget.Budget)) {
+	if t.exceeded == nil {
+		_, t.exceeded = budget.Run(file, func(b *budget.Budget) (any, error) {
+			read(b)
+			return nil, nil
+		})
+	}
 }
 
 // below returns the files below a folder that have one of the extensions.

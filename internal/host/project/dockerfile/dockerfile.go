@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
 )
 
@@ -49,13 +50,27 @@ type Port struct {
 	Number, Line int
 }
 
-// Parse reads the instructions that describe an application. It skips what it does not understand.
+// Parse reads the instructions that describe an application. It skips what it does not understand. A file
+// that Check refuses has no stages.
 func Parse(content string) File {
+	f, _ := budget.Run("Dockerfile", func(b *budget.Budget) (File, error) { return parse(b, content), nil })
+	return f
+}
+
+// Check returns an error if a Dockerfile exceeds its budget.
+func Check(name, content string) error {
+	_, err := budget.Run(name, func(b *budget.Budget) (File, error) { return parse(b, content), nil })
+	return err
+}
+
+func parse(b *budget.Budget, content string) File {
 	var f File
+	b.Steps(strings.Count(content, "\n"))
 	args := map[string]string{}
 	for _, in := range Instructions(content) {
 		if in.Name == "FROM" {
-			f.Stages = append(f.Stages, from(in, args))
+			b.Steps(len(f.Stages)) // Find searches the earlier stages
+			f.Stages = append(f.Stages, from(b, in, args))
 			continue
 		}
 		if len(f.Stages) == 0 {
@@ -65,7 +80,7 @@ func Parse(content string) File {
 			}
 			continue
 		}
-		f.Stages[len(f.Stages)-1].add(in, args)
+		f.Stages[len(f.Stages)-1].add(b, in, args)
 	}
 	return f
 }
@@ -85,7 +100,7 @@ func (f File) Find(name string) (Stage, bool) {
 // inherit completes a stage with what it has from its base.
 func (f File) inherit(index int) Stage {
 	s := f.Stages[index]
-	for i, base := range f.Stages[:index] {
+	for i, base := range slices.Backward(f.Stages[:index]) {
 		if base.Name == "" || !strings.EqualFold(base.Name, s.Base) {
 			continue
 		}
@@ -107,6 +122,7 @@ func (f File) inherit(index int) Stage {
 			}
 		}
 		s.Env = env
+		break // of stages with the same name, only the last one counts
 	}
 	return s
 }
@@ -151,11 +167,11 @@ func (f File) Missing(context string) string {
 	return ""
 }
 
-func from(in Instruction, args map[string]string) Stage {
+func from(b *budget.Budget, in Instruction, args map[string]string) Stage {
 	words := withoutFlags(strings.Fields(in.Text))
 	s := Stage{Line: in.Line, Env: map[string]string{}}
 	if len(words) > 0 {
-		s.Base = expand(unquote(words[0]), args)
+		s.Base = expand(b, unquote(words[0]), args)
 	}
 	if len(words) > 2 && strings.EqualFold(words[1], "AS") {
 		s.Name = strings.ToLower(words[2])
@@ -163,7 +179,7 @@ func from(in Instruction, args map[string]string) Stage {
 	return s
 }
 
-func (s *Stage) add(in Instruction, args map[string]string) {
+func (s *Stage) add(b *budget.Budget, in Instruction, args map[string]string) {
 	switch in.Name {
 	case "CMD", "ENTRYPOINT":
 		s.Command, s.CommandLine = strings.TrimSpace(s.Command+" "+in.Text), in.Line
@@ -172,21 +188,21 @@ func (s *Stage) add(in Instruction, args map[string]string) {
 		}
 	case "EXPOSE":
 		for _, word := range strings.Fields(in.Text) {
-			number, protocol, _ := strings.Cut(expand(expand(word, s.Env), args), "/")
+			number, protocol, _ := strings.Cut(expand(b, expand(b, word, s.Env), args), "/")
 			if port, err := strconv.Atoi(number); err == nil && protocol != "udp" {
 				s.Ports = append(s.Ports, Port{port, in.Line})
 			}
 		}
 	case "ENV":
 		for key, value := range variables(in.Text) {
-			s.Env[key] = expand(expand(value, s.Env), args)
+			s.Env[key] = expand(b, expand(b, value, s.Env), args)
 		}
 	case "ARG":
 		if name, value, found := strings.Cut(in.Text, "="); found {
 			s.Env[strings.TrimSpace(name)] = unquote(value)
 		}
 	case "COPY", "ADD":
-		if c := local(expand(expand(in.Text, s.Env), args)); len(c.Sources) > 0 {
+		if c := local(expand(b, expand(b, in.Text, s.Env), args)); len(c.Sources) > 0 {
 			s.Copies = append(s.Copies, c)
 		}
 	}
@@ -246,8 +262,8 @@ func variables(text string) map[string]string {
 
 var reference = regexp.MustCompile(`\$(?:([A-Za-z_][A-Za-z0-9_]*)|\{([A-Za-z_][A-Za-z0-9_]*)(?::?-([^}]*))?\})`)
 
-func expand(text string, values map[string]string) string {
-	return reference.ReplaceAllStringFunc(text, func(whole string) string {
+func expand(b *budget.Budget, text string, values map[string]string) string {
+	return b.Replace(reference, text, func(whole string) string {
 		match := reference.FindStringSubmatch(whole)
 		if value, found := values[match[1]+match[2]]; found {
 			return value

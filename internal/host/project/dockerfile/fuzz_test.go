@@ -1,0 +1,28 @@
+package dockerfile
+
+import (
+	"testing"
+
+	"github.com/paws360/pawskind/internal/fuzztest"
+)
+
+func FuzzParse(f *testing.F) {
+	fuzztest.Add(f, `ARG V=20
+FROM --platform=a node:${V:-18} AS build
+ENV A=1 B="$A b" \
+    PORT=80
+COPY --chown=a ["a b", "$B", "/app/"]
+RUN <<-"END"
+  FROM x
+END
+FROM build
+ARG C=$PORT
+EXPOSE $PORT/tcp 53/udp
+ENTRYPOINT ["node"]
+`)
+	f.Fuzz(func(_ *testing.T, content string) {
+		file := Parse(content)
+		file.Find("")
+		file.Sources()
+	})
+}
