@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"maps"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // Env has what expressions can read.
@@ -21,6 +23,8 @@ type Env struct {
 	Partial bool
 	// HashFiles implements the function of that name. It is nil where expressions cannot read files.
 	HashFiles func(patterns []string) (string, error)
+	// Budget is shared by all evaluations. Without one, each has its own.
+	Budget *budget.Budget
 }
 
 // Later is a value that is known only after other jobs or steps have ended.
@@ -42,6 +46,10 @@ func (e *Env) With(contexts map[string]any) *Env {
 
 // Value evaluates an expression without ${{ }}.
 func (e *Env) Value(text string) (any, error) {
+	return limited(e, func(e *Env) (any, error) { return e.value(text) })
+}
+
+func (e *Env) value(text string) (any, error) {
 	p := parse(text)
 	if p.err != nil {
 		return nil, p.err
@@ -54,6 +62,7 @@ func (e *Env) Value(text string) (any, error) {
 }
 
 func (e *Env) evaluate(n *node) (value any, err error) {
+	e.Budget.Steps(1)
 	switch n.kind {
 	case context:
 		var has bool
@@ -87,6 +96,7 @@ func (e *Env) index(n *node) (any, error) {
 		for _, one := range each {
 			chosen = append(chosen, elements(one)...)
 		}
+		e.Budget.Steps(len(chosen))
 		return chosen, nil
 	}
 	key, err := e.evaluate(n.args[1])
@@ -139,6 +149,7 @@ func (e *Env) call(n *node) (any, error) {
 	if function == nil {
 		return nil, fmt.Errorf("the function %s is not available here", n.name)
 	}
+	e.chargeCall(n.name, arguments)
 	return function(arguments)
 }
 

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // node is a part of a parsed expression. Operators are calls of functions with their name.
@@ -62,6 +63,10 @@ type parser struct {
 // parse parses an expression without ${{ }}.
 func parse(text string) *parser {
 	p := &parser{text: text}
+	if utf8.RuneCountInString(text) > maxLength {
+		p.stop(fmt.Errorf("more than %d characters in an expression", maxLength))
+		return p
+	}
 	for rest := text; ; {
 		rest = strings.TrimLeft(rest, " \t\r\n")
 		t := token{words.FindString(rest), len(text) - len(rest)}

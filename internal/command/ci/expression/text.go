@@ -42,6 +42,10 @@ var untilClosed = regexp.MustCompile(`^((?:'[^']*'|[^'])*?)\}\}`)
 
 // Scalar evaluates a text. If it is one expression, the result has the type of its value.
 func (e *Env) Scalar(text string) (any, error) {
+	return limited(e, func(e *Env) (any, error) { return e.scalar(text) })
+}
+
+func (e *Env) scalar(text string) (any, error) {
 	parts, err := Split(text)
 	if err != nil {
 		return nil, err
@@ -50,7 +54,8 @@ func (e *Env) Scalar(text string) (any, error) {
 	for _, part := range parts {
 		var value any = part.Text
 		if part.Expression {
-			value, err = e.Value(part.Text)
+			value, err = e.value(part.Text)
+			charge(e.Budget, value)
 		}
 		switch {
 		case e.Partial && errors.Is(err, ErrLater):
@@ -98,9 +103,14 @@ func isStatusFunction(n *node) bool {
 
 // Node converts YAML to plain values and evaluates the expressions in it. A missing node has the value nil.
 func (e *Env) Node(node *yaml.Node) (any, error) {
+	return limited(e, func(e *Env) (any, error) { return e.node(node) })
+}
+
+func (e *Env) node(node *yaml.Node) (any, error) {
 	if node == nil {
 		return nil, nil
 	}
+	e.Budget.Steps(1)
 	switch node.Kind {
 	case yaml.AliasNode:
 		return e.Node(node.Alias)

@@ -145,7 +145,7 @@ func (t artifactStep) download(context.Context) error {
 		return err
 	}
 	names = slices.DeleteFunc(names, func(one string) bool {
-		return one != name && (name != "" || !doublestar.MatchUnvalidated(cmp.Or(t.with["pattern"], "*"), one))
+		return one != name && (name != "" || !match(cmp.Or(t.with["pattern"], "*"), one))
 	})
 	if name != "" && len(names) == 0 {
 		return fmt.Errorf("the run has no artifact with the name %s", name)

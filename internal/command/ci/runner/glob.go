@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // patterns returns globs with absolute paths. A glob after ! excludes files.
@@ -97,11 +99,17 @@ func matches(file string, patterns []string, suffix string) bool {
 	in := false
 	for _, p := range patterns {
 		pattern, not := strings.CutPrefix(p, "!")
-		if doublestar.MatchUnvalidated(pattern, file) || doublestar.MatchUnvalidated(pattern+suffix, file) {
+		if match(pattern, file) || match(pattern+suffix, file) {
 			in = !not
 		}
 	}
 	return in
+}
+
+// match reports whether a pattern matches a name. The library tries all combinations of {a,b} and of **.
+func match(pattern, name string) bool {
+	defer budget.Watch("the pattern " + pattern)()
+	return doublestar.MatchUnvalidated(pattern, name)
 }
 
 // hashFiles implements the function of that name in expressions. It returns a digest of the digests

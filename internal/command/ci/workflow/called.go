@@ -33,6 +33,7 @@ func (b *builder) call(caller ci.Job) ([]ci.Job, error) {
 	if b.depth >= maxCallDepth {
 		return nil, b.invalid(line, "reusable workflows are nested more than %d deep", maxCallDepth)
 	}
+	b.budget.Steps(callSteps)
 	source, err := load(b.repo, path.Clean(name))
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 )
@@ -14,6 +15,7 @@ import (
 // file is a workflow whose jobs are added to the plan: that of the plan, or one that a job calls.
 type file struct {
 	*Source
+	budget  *budget.Budget
 	repo    string
 	options Options
 	plan    *ci.Plan
@@ -69,7 +71,7 @@ func (f *file) expand(id string) (all []ci.Job, err error) {
 	if b.strategy, _ = b.evaluate(b.env, strategy, "the strategy of "+id).(map[string]any); b.err != nil {
 		return nil, b.err
 	}
-	legs, err := combinations(b.strategy["matrix"], child(strategy, "matrix"))
+	legs, err := combinations(f.budget, b.strategy["matrix"], child(strategy, "matrix"))
 	if err != nil {
 		return nil, f.invalid(keyLine(strategy, "matrix"), "the matrix of %s: %s", id, err)
 	}
@@ -119,7 +121,7 @@ func faulty(node *yaml.Node, env *expression.Env) int {
 
 // env returns the contexts that the definition of a job can read.
 func (f *file) env() *expression.Env {
-	env := &expression.Env{Contexts: map[string]any{
+	env := &expression.Env{Budget: f.budget, Contexts: map[string]any{
 		"github": f.github, "vars": expression.Object(f.options.Variables), "strategy": nil, "matrix": nil,
 	}}
 	maps.Copy(env.Contexts, f.known)

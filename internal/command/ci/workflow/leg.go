@@ -26,16 +26,24 @@ type builder struct {
 	env  *expression.Env
 	// strategy is the value of that key.
 	strategy map[string]any
+	// defined and secrets are the same for all legs.
+	defined string
+	secrets []string
 	// err is the first error of the job's values. The legs are incomplete then.
 	err error
 }
 
 // base returns what a leg has, whatever other jobs return.
 func (b *builder) base(c combination) ci.Job {
+	b.budget.Steps(legSteps + len(items(child(b.node, "steps"))))
+	if b.defined == "" {
+		b.defined = b.budget.Text(b.definition())
+		b.secrets = secretsIn(b.defined)
+	}
 	group := b.prefix + b.id
 	job := ci.Job{
-		Key: group + c.suffix(), ID: b.id, Group: group, Line: b.line(b.id), Matrix: c.values, Needs: b.needs(),
-		FailFast: true, NotHere: b.unknown[b.id], Definition: b.definition(), Steps: []string{},
+		Key: b.budget.Text(group + c.suffix()), ID: b.id, Group: group, Line: b.line(b.id), Matrix: c.values, Needs: b.needs(),
+		FailFast: true, NotHere: b.unknown[b.id], Definition: b.defined, Steps: []string{},
 	}
 	leg := &Leg{
 		File: b.File, ID: b.id, Group: group, If: value(b.node, "if"), Matrix: c.values, Github: b.github,
@@ -52,7 +60,7 @@ func (b *builder) base(c combination) ci.Job {
 		leg.Needs[id] = b.prefix + id
 	}
 	job.Name, job.Work = b.name(c, job.Key), leg
-	job.Secrets = secretsIn(job.Definition)
+	job.Secrets = slices.Clone(b.secrets)
 	return job
 }
 
@@ -131,13 +139,18 @@ func (b *builder) needs() []string {
 	if b.caller != nil {
 		keys = slices.Clone(b.caller.Needs)
 	}
+	known := map[string]bool{}
+	for _, key := range keys {
+		known[key] = true
+	}
 	for _, id := range words(child(b.node, "needs")) {
 		for _, leg := range b.legs[id] {
-			if !slices.Contains(keys, leg.Key) {
-				keys = append(keys, leg.Key)
+			if !known[leg.Key] {
+				keys, known[leg.Key] = append(keys, leg.Key), true
 			}
 		}
 	}
+	b.budget.Steps(len(keys) / 4)
 	return keys
 }
 

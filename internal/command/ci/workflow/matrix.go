@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 )
 
@@ -21,7 +22,7 @@ type combination struct {
 
 // combinations expands a matrix as GitHub does: MatrixBuilder.cs in actions/runner. Without a matrix, it returns one
 // combination without values. The node has the order of the keys.
-func combinations(value any, node *yaml.Node) ([]combination, error) {
+func combinations(b *budget.Budget, value any, node *yaml.Node) ([]combination, error) {
 	if value == nil {
 		return []combination{{}}, nil
 	}
@@ -42,10 +43,11 @@ func combinations(value any, node *yaml.Node) ([]combination, error) {
 			}
 		}
 	}
-	legs, err := product(keys, matrix)
+	legs, err := product(b, keys, matrix)
 	if err != nil {
 		return nil, err
 	}
+	b.Steps(len(legs) * (len(exclude) + len(include)))
 	legs = slices.DeleteFunc(legs, func(c combination) bool {
 		return slices.ContainsFunc(exclude, func(filter map[string]any) bool { return matches(c.values, filter) })
 	})
@@ -64,7 +66,7 @@ func inFile(node *yaml.Node, values map[string]any) []string {
 	return keys
 }
 
-func product(keys []string, matrix map[string]any) ([]combination, error) {
+func product(b *budget.Budget, keys []string, matrix map[string]any) ([]combination, error) {
 	if len(keys) == 0 {
 		return nil, nil
 	}
@@ -74,6 +76,7 @@ func product(keys []string, matrix map[string]any) ([]combination, error) {
 		if !ok || len(choices) == 0 {
 			return nil, fmt.Errorf("the matrix's %s is not a list with values", key)
 		}
+		b.Steps(len(legs) * len(choices) * (1 + len(legs[0].values)))
 		var next []combination
 		for _, leg := range legs {
 			for _, choice := range choices {

@@ -14,8 +14,10 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
+	"github.com/paws360/pawskind/internal/problem"
 )
 
 // PathsVariable is the variable with which a job declares the files that it reads.
@@ -70,11 +72,25 @@ type Leg struct {
 
 // Expand returns the legs of a job whose definition depends on results of other jobs. The Env has these results.
 func (l *Leg) Expand(env *expression.Env) (*ci.Plan, error) {
-	f := *l.file
-	f.plan, f.known = &ci.Plan{}, map[string]any{"needs": env.Contexts["needs"], "inputs": env.Contexts["inputs"]}
-	var err error
-	f.plan.Jobs, err = f.expand(l.ID)
-	return f.plan, err
+	return limited(l.File, func(b *budget.Budget) (plan *ci.Plan, err error) {
+		f := *l.file
+		f.budget, f.plan = b, &ci.Plan{}
+		f.known = map[string]any{"needs": env.Contexts["needs"], "inputs": env.Contexts["inputs"]}
+		f.plan.Jobs, err = f.expand(l.ID)
+		return f.plan, err
+	})
+}
+
+// Steps for a leg, and for a workflow that a leg calls.
+const (
+	legSteps  = 100
+	callSteps = 500
+)
+
+// limited calls a reader of a workflow with a budget.
+func limited(name string, read func(*budget.Budget) (*ci.Plan, error)) (*ci.Plan, error) {
+	plan, err := budget.Run(name, read)
+	return plan, budget.Explain(problem.WorkflowInvalid, err)
 }
 
 // Find returns the paths of the repository's workflow files, relative to its root.
@@ -94,6 +110,10 @@ func Find(repo string) []string {
 // Read returns the plan of a workflow.
 func Read(repo, name string, o Options) (*ci.Plan, error) {
 	name = filepath.ToSlash(name)
+	return limited(name, func(b *budget.Budget) (*ci.Plan, error) { return read(b, repo, name, o) })
+}
+
+func read(b *budget.Budget, repo, name string, o Options) (*ci.Plan, error) {
 	source, err := load(repo, name)
 	if err != nil {
 		return nil, err
@@ -108,7 +128,7 @@ func Read(repo, name string, o Options) (*ci.Plan, error) {
 	plan := &ci.Plan{File: name, Name: source.Name, Event: o.Event}
 	f := &file{
 		Source: source, repo: repo, options: o, plan: plan, github: github(repo, source, o, inputs),
-		known: map[string]any{"needs": expression.Later, "inputs": inputs},
+		known: map[string]any{"needs": expression.Later, "inputs": inputs}, budget: b,
 	}
 	f.notice()
 	whole := &builder{file: f, node: source.root, env: f.env()}
