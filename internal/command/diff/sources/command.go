@@ -82,10 +82,12 @@ func (w workload) scriptLines(script string) [][]string {
 				words[i] = os.Expand(word, w.expand)
 			}
 			list = append(list, words)
-			if err != nil || parser.Position < 0 || parser.Position >= len(rest) {
+			characters := []rune(rest)
+			if err != nil || parser.Position < 0 || parser.Position >= len(characters) {
 				break
 			}
-			rest = strings.TrimLeft(rest[parser.Position:], ";&|<> ") // the parser stops at the end of a command
+			// The parser stops at the end of a command, which is before the number in 2>FILE.
+			rest = strings.TrimLeft(strings.TrimLeft(string(characters[parser.Position:]), "0123456789"), ";&|<> ")
 		}
 	}
 	return list

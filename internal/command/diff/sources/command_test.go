@@ -55,3 +55,8 @@ func TestArguments(t *testing.T) {
 		require.Equal(t, c.want, options(args), name)
 	}
 }
+
+func TestScriptLines_GoesOnAfterARedirection(t *testing.T) {
+	require.Equal(t, [][]string{{"echo", "éé"}, {"/dev/null"}, {"redis-server", "--port", "1"}},
+		workload{}.scriptLines("echo éé 2>/dev/null; redis-server --port 1"))
+}
