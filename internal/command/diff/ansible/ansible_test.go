@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/command/diff/jinja"
 )
 
@@ -24,7 +25,7 @@ func open(t *testing.T, files map[string]string) *Project {
 		}
 	}
 	p, err := Open(Project{
-		Root: root, Read: os.ReadFile,
+		Budget: &budget.Budget{}, Root: root, Read: os.ReadFile,
 		Name: func(path string) string { short, _ := filepath.Rel(root, path); return short },
 	}, inventory)
 	require.NoError(t, err)
@@ -139,7 +140,7 @@ func TestOpen_FilesOfAFolderAreOneInventory(t *testing.T) {
 		"cloud.yml": "plugin: amazon.aws.aws_ec2\n",
 	}
 	project := Project{
-		Root: root, Name: filepath.Base,
+		Budget: &budget.Budget{}, Root: root, Name: filepath.Base,
 		Read: func(path string) ([]byte, error) { return []byte(files[filepath.Base(path)]), nil },
 	}
 	p, err := Open(project, root+"/apps.ini", root+"/cloud.yml", root+"/databases.ini")

@@ -4,6 +4,7 @@ package ansible
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -25,11 +27,14 @@ type Variable struct {
 // group is a group of hosts. Its variables apply to the hosts of its children, too.
 type group struct {
 	hosts, children []string
-	vars            map[string]Variable
+	// has is the set of the hosts.
+	has  map[string]bool
+	vars map[string]Variable
 }
 
 // Inventory has the hosts of an environment.
 type Inventory struct {
+	budget *budget.Budget
 	groups map[string]*group
 	// hosts are the variables that the inventory sets for single hosts.
 	hosts map[string]map[string]Variable
@@ -38,14 +43,15 @@ type Inventory struct {
 // ErrDynamic means that the hosts are known only while Ansible runs.
 var ErrDynamic = errors.New("it asks a cloud for the hosts")
 
-func newInventory() *Inventory {
-	i := &Inventory{groups: map[string]*group{}, hosts: map[string]map[string]Variable{}}
+func newInventory(b *budget.Budget) *Inventory {
+	i := &Inventory{budget: b, groups: map[string]*group{}, hosts: map[string]map[string]Variable{}}
 	i.group("all")
 	return i
 }
 
 // add reads an inventory in the INI or YAML form. file is its name for sources.
 func (i *Inventory) add(file, content string) error {
+	defer i.budget.In(file)()
 	if !strings.HasSuffix(file, ".yml") && !strings.HasSuffix(file, ".yaml") {
 		i.readINI(file, content)
 		return nil
@@ -65,15 +71,15 @@ func (i *Inventory) add(file, content string) error {
 
 func (i *Inventory) group(name string) *group {
 	if i.groups[name] == nil {
-		i.groups[name] = &group{vars: map[string]Variable{}}
+		i.groups[name] = &group{has: map[string]bool{}, vars: map[string]Variable{}}
 	}
 	return i.groups[name]
 }
 
 func (i *Inventory) addHost(group, host string) {
 	g := i.group(group)
-	if !slices.Contains(g.hosts, host) {
-		g.hosts = append(g.hosts, host)
+	if !g.has[host] {
+		g.hosts, g.has[host] = append(g.hosts, host), true
 	}
 	if i.hosts[host] == nil {
 		i.hosts[host] = map[string]Variable{}
@@ -90,11 +96,14 @@ func (i *Inventory) addChild(parent, child string) {
 func (i *Inventory) readGroup(file, name string, node *yaml.Node) {
 	g := i.group(name)
 	for host, vars := range yamltree.Pairs(yamltree.Get(node, "hosts")) {
-		for _, each := range expandHosts(host) {
+		values := map[string]Variable{}
+		for key, value := range yamltree.Pairs(vars) {
+			values[key] = variable(file, value)
+		}
+		for _, each := range i.expandHosts(host) {
 			i.addHost(name, each)
-			for key, value := range yamltree.Pairs(vars) {
-				i.hosts[each][key] = variable(file, value)
-			}
+			i.budget.Steps(len(values))
+			maps.Copy(i.hosts[each], values)
 		}
 	}
 	for key, value := range yamltree.Pairs(yamltree.Get(node, "vars")) {
@@ -145,11 +154,14 @@ func (i *Inventory) readHost(group, line, source string) {
 		line = line[:at]
 	}
 	pattern, rest, _ := strings.Cut(strings.ReplaceAll(line, "\t", " "), " ")
-	for _, host := range expandHosts(pattern) {
+	values := map[string]Variable{}
+	for _, match := range hostVariable.FindAllStringSubmatch(rest, -1) {
+		values[match[1]] = Variable{literal(match[2]), source}
+	}
+	for _, host := range i.expandHosts(pattern) {
 		i.addHost(group, host)
-		for _, match := range hostVariable.FindAllStringSubmatch(rest, -1) {
-			i.hosts[host][match[1]] = Variable{literal(match[2]), source}
-		}
+		i.budget.Steps(len(values))
+		maps.Copy(i.hosts[host], values)
 	}
 }
 
@@ -157,7 +169,9 @@ func (i *Inventory) readHost(group, line, source string) {
 var hostRange = regexp.MustCompile(`^(.*?)\[(\w+):(\w+)(?::(\d+))?\](.*)$`)
 
 // expandHosts returns the hosts that a pattern stands for.
-func expandHosts(pattern string) []string {
+func (i *Inventory) expandHosts(pattern string) []string {
+	defer i.budget.Nest()()
+	i.budget.Steps(hostSteps + len(pattern)/bytesPerStep)
 	match := hostRange.FindStringSubmatch(pattern)
 	if match == nil {
 		if host, port, found := strings.Cut(pattern, ":"); found && isNumber(port) {
@@ -168,7 +182,7 @@ func expandHosts(pattern string) []string {
 	step, _ := strconv.Atoi(match[4])
 	var list []string
 	for _, part := range between(match[2], match[3], max(step, 1)) {
-		list = append(list, expandHosts(match[1]+part+match[5])...)
+		list = append(list, i.expandHosts(match[1]+part+match[5])...)
 	}
 	return list
 }
@@ -177,6 +191,12 @@ func isNumber(text string) bool {
 	_, err := strconv.Atoi(text)
 	return err == nil
 }
+
+// Steps for a host, and how much text a regular expression searches in a step.
+const (
+	hostSteps    = 5
+	bytesPerStep = 32
+)
 
 // maxHosts limits a range, so that a typing error does not fill the memory.
 const maxHosts = 10000
@@ -217,10 +237,11 @@ func (i *Inventory) Hosts(name string) []string {
 		slices.Sort(hosts)
 		return hosts
 	}
+	listed := map[string]bool{}
 	for _, g := range i.withChildren(name, nil) {
 		for _, host := range i.group(g).hosts {
-			if !slices.Contains(hosts, host) {
-				hosts = append(hosts, host)
+			if !listed[host] {
+				hosts, listed[host] = append(hosts, host), true
 			}
 		}
 	}

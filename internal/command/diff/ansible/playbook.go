@@ -9,6 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/command/diff/jinja"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/yamltree"
@@ -222,6 +223,8 @@ type Variables struct {
 	host       string
 	// depth counts variables that use others.
 	depth int
+	// groups is the value of that variable, once it was used.
+	groups map[string]any
 }
 
 // maxDepth is how deep variables can use each other.
@@ -232,6 +235,9 @@ func (v *Variables) Names() []string { return slices.Sorted(maps.Keys(v.values))
 
 // Get returns a variable as it is written, with its source.
 func (v *Variables) Get(name string) Variable { return v.values[name] }
+
+// Budget implements jinja.Scope.
+func (v *Variables) Budget() *budget.Budget { return v.hosts.budget }
 
 // Lookup implements jinja.Scope.
 func (v *Variables) Lookup(name string) any {
@@ -244,21 +250,24 @@ func (v *Variables) Lookup(name string) any {
 		}
 		v.depth++
 		defer func() { v.depth-- }()
+		defer v.Budget().In(found.Source)()
 		return v.expand(found.Value)
 	}
 	switch {
 	case name == "inventory_hostname":
 		return v.host
+	case name == "groups" && v.groups != nil:
+		return v.groups
 	case name == "groups":
-		groups := map[string]any{}
+		v.groups = map[string]any{}
 		for _, group := range v.hosts.Groups() {
 			hosts := []any{}
 			for _, host := range v.hosts.Hosts(group) {
 				hosts = append(hosts, host)
 			}
-			groups[group] = hosts
+			v.groups[group] = hosts
 		}
-		return groups
+		return v.groups
 	case name == "hostvars" || name == "omit" || strings.HasPrefix(name, "ansible_") || name == "group_names" ||
 		strings.HasPrefix(name, "play_") || strings.HasPrefix(name, "role_"):
 		return jinja.Unknown{Why: name}
@@ -270,6 +279,7 @@ func (v *Variables) Lookup(name string) any {
 
 // expand evaluates the expressions in a value and in all that it contains.
 func (v *Variables) expand(value any) any {
+	v.Budget().Steps(1)
 	switch content := value.(type) {
 	case map[string]any:
 		expanded := map[string]any{}

@@ -11,6 +11,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/command/diff/jinja"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/yamltree"
@@ -21,6 +22,8 @@ type Project struct {
 	*Inventory
 	// Root is the folder of the playbooks and roles.
 	Root string
+	// Budget is charged for the hosts, and for all variables that are evaluated.
+	Budget *budget.Budget
 	// Read returns the text of a file in UTF-8, and Name what it is called in sources.
 	Read func(path string) ([]byte, error)
 	Name func(path string) string
@@ -35,7 +38,7 @@ type Project struct {
 
 // Open reads what belongs to an inventory: one file, or the files of a folder. It fails if it can read none of them.
 func Open(p Project, files ...string) (*Project, error) {
-	p.Inventory, p.inventory, p.Unread = newInventory(), commonFolder(files), map[string]string{}
+	p.Inventory, p.inventory, p.Unread = newInventory(p.Budget), commonFolder(files), map[string]string{}
 	var failed error
 	for _, file := range files {
 		content, err := p.Read(file)

@@ -88,7 +88,7 @@ func operation(word string, left, right node) node {
 				return unknown(value)
 			}
 		}
-		return calculate(word, a, b)
+		return calculate(word, charged(s.Budget(), a), charged(s.Budget(), b))
 	}
 }
 

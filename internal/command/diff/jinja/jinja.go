@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // Scope has the variables of a template.
@@ -13,6 +15,8 @@ type Scope interface {
 	// Lookup returns the value of a variable, Undefined or Unknown. Values have the types that YAML has: nil, bool,
 	// int64, float64, string, []any and map[string]any.
 	Lookup(name string) any
+	// Budget returns what the evaluation charges.
+	Budget() *budget.Budget
 }
 
 // Undefined is the value of a variable that nobody sets.
@@ -29,7 +33,7 @@ type Unknown struct{ Why string }
 
 // Evaluate returns the value of an expression, without braces.
 func Evaluate(expression string, scope Scope) any {
-	n, err := parse(expression)
+	n, err := parse(scope.Budget(), expression)
 	if err != nil {
 		return Unknown{strings.TrimSpace(expression)}
 	}
@@ -58,11 +62,12 @@ func Expand(value any, scope Scope) any {
 	case strings.Contains(text, "{%"):
 		return Unknown{text}
 	}
+	scope.Budget().Steps(len(text) / bytesPerStep)
 	if match := whole.FindStringSubmatch(text); match != nil {
 		return Evaluate(match[1], scope)
 	}
 	var missing any
-	expanded := expression.ReplaceAllStringFunc(text, func(found string) string {
+	expanded := scope.Budget().Replace(expression, text, func(found string) string {
 		part := Evaluate(expression.FindStringSubmatch(found)[1], scope)
 		shown, known := Text(part)
 		if !known {

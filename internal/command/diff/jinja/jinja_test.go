@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 type scope map[string]any
@@ -15,6 +17,8 @@ func (s scope) Lookup(name string) any {
 	}
 	return Undefined{name}
 }
+
+func (scope) Budget() *budget.Budget { return &budget.Budget{} }
 
 var example = scope{
 	"cpus": int64(4), "size": "large", "format": "%(asctime)s", "on": true, "ratio": 0.25, "none": nil,

@@ -3,6 +3,8 @@ package jinja
 import (
 	"errors"
 	"slices"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // node evaluates a part of an expression.
@@ -14,11 +16,12 @@ type parser struct {
 	at     int
 }
 
-func parse(expression string) (node, error) {
+func parse(b *budget.Budget, expression string) (node, error) {
 	if len(expression) > maxExpression {
 		return nil, errors.New("the expression is too long")
 	}
 	list, err := tokens(expression)
+	b.Steps(tokenSteps*len(list) + len(expression)/bytesPerStep)
 	if err != nil {
 		return nil, err
 	}
@@ -68,10 +71,11 @@ func (p *parser) condition() (node, error) {
 		}
 	}
 	return func(s Scope) any {
-		value, known := truth(test(s))
+		result := test(s)
+		value, known := truth(result)
 		switch {
 		case !known:
-			return unknown(test(s))
+			return unknown(result)
 		case value:
 			return yes(s)
 		}
@@ -266,7 +270,11 @@ func (p *parser) postfix(subject node) (node, error) {
 	}
 	p.at++
 	arguments, _, err := p.arguments(")")
-	return func(s Scope) any { return method(subject(s), attribute, evaluated(arguments, s)) }, err
+	return func(s Scope) any {
+		value, values := subject(s), evaluated(arguments, s)
+		chargeCall(s.Budget(), attribute, value, values)
+		return method(value, attribute, values)
+	}, err
 }
 
 func (p *parser) filter(subject node) (node, error) {
@@ -285,7 +293,9 @@ func (p *parser) filter(subject node) (node, error) {
 		if len(named) > 0 {
 			return Unknown{"the filter " + filterName}
 		}
-		return filter(filterName, subject(s), evaluated(arguments, s))
+		value, values := subject(s), evaluated(arguments, s)
+		chargeCall(s.Budget(), filterName, value, values)
+		return filter(filterName, value, values)
 	}, err
 }
 

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 // Rendered is the result of a template.
@@ -32,7 +34,10 @@ func (r Rendered) Why(value string) string {
 	if match == nil {
 		return ""
 	}
-	n, _ := parseNumber(match[1]).(int64)
+	n, err := strconv.Atoi(match[1])
+	if err != nil || n >= len(r.Unknown) { // the template itself has these characters
+		return ""
+	}
 	return r.Unknown[n]
 }
 
@@ -109,12 +114,13 @@ func Render(template string, scope Scope) Rendered {
 	if strings.Count(template, "{%") > maxStatements {
 		return Rendered{Partial: 1}
 	}
-	r := &renderer{lines: []int{1}}
+	r := &renderer{budget: scope.Budget(), lines: []int{1}}
 	r.block(split(template), scope)
 	return Rendered{Text: r.out.String(), Lines: r.lines, Unknown: r.unknown, Partial: r.partial}
 }
 
 type renderer struct {
+	budget  *budget.Budget
 	out     strings.Builder
 	lines   []int
 	unknown []string
@@ -128,7 +134,7 @@ func (r *renderer) write(text string, line int) {
 		r.lines[len(r.lines)-1] = line
 	}
 	for part := range strings.Lines(text) {
-		r.out.WriteString(part)
+		r.out.WriteString(r.budget.Text(part))
 		if strings.HasSuffix(part, "\n") {
 			line++
 			r.lines = append(r.lines, line)
@@ -163,7 +169,9 @@ func (r *renderer) block(list []piece, scope Scope) Scope {
 			}
 			r.write(text, p.line)
 		case statement:
-			i += r.statement(list[i:], &scope)
+			used := r.statement(list[i:], &scope)
+			r.budget.Steps(1 + used)
+			i += used
 		}
 	}
 	return scope
@@ -179,7 +187,8 @@ func (r *renderer) doubted(text string) string {
 	if r.uncertain == "" {
 		return text
 	}
-	return settingValue.ReplaceAllStringFunc(text, func(line string) string {
+	r.budget.Steps(len(text) / bytesPerStep)
+	return r.budget.Replace(settingValue, text, func(line string) string {
 		return settingValue.FindStringSubmatch(line)[1] + r.mark(r.uncertain)
 	})
 }
@@ -296,7 +305,7 @@ func (r *renderer) branch(body []piece, scope Scope) Scope {
 
 // evaluateCondition returns the value of a condition. A variable that nobody sets counts as false only with a test.
 func evaluateCondition(condition string, scope Scope) any {
-	n, err := parse(condition)
+	n, err := parse(scope.Budget(), condition)
 	if err != nil {
 		return Unknown{condition}
 	}
@@ -326,6 +335,7 @@ func (r *renderer) repeat(branches []branch, scope Scope) {
 		return
 	}
 	for i, entry := range list {
+		r.budget.Steps(iterationSteps)
 		r.block(branches[0].body, inner{scope, loopVariables(match, entry, i, len(list))})
 	}
 	if len(list) == 0 && len(branches) > 1 {
@@ -364,7 +374,7 @@ func loopVariables(match []string, entry any, i, length int) map[string]any {
 
 // inner is a scope with variables of its own.
 type inner struct {
-	outer  Scope
+	Scope
 	values map[string]any
 }
 
@@ -373,5 +383,5 @@ func (i inner) Lookup(name string) any {
 	if value, found := i.values[name]; found {
 		return value
 	}
-	return i.outer.Lookup(name)
+	return i.Scope.Lookup(name)
 }

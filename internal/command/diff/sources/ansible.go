@@ -28,7 +28,7 @@ func (l location) ansible(sources []source) (parity.Facts, error) {
 	}
 	p, err := ansible.Open(ansible.Project{
 		Root: ansibleRoot(files[0]), Read: readFile, Name: func(path string) string { return relative(l.root, path) },
-		Passed: l.deployedWith(extraVariable),
+		Passed: l.deployedWith(extraVariable), Budget: l.budget,
 	}, files...)
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("%s: %w", inventory, err)

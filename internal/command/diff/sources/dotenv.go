@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/compose-spec/compose-go/v2/dotenv"
-
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/project/variables"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -46,12 +46,18 @@ func (l location) readEnvFile(name string) (map[string]variable, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", source, err)
 	}
+	return budget.Run(source, func(b *budget.Budget) (map[string]variable, error) {
+		return envVariables(b, source, string(content)), nil
+	})
+}
+
+func envVariables(b *budget.Budget, source, content string) map[string]variable {
 	found := map[string]variable{}
-	values, err := parseEnv(string(content))
+	values, err := parseEnv(b, content)
 	if err != nil { // one line must not hide the others
 		values = map[string]string{}
-		for n, line := range lines(string(content)) {
-			more, err := parseEnv(line)
+		for n, line := range lines(content) {
+			more, err := parseEnv(b, line)
 			if err != nil { // its text can quote a password
 				at := file{source: source}.at(n)
 				found[at] = variable{source: at, unread: "this line cannot be read"}
@@ -60,28 +66,32 @@ func (l location) readEnvFile(name string) (map[string]variable, error) {
 		}
 	}
 	for name, value := range values {
-		at := file{source: source}.at(lineOf(string(content), name))
+		at := file{source: source}.at(lineOf(content, name))
 		found[name] = variable{name: name, value: value, source: at}
 	}
-	return found, nil
+	return found
 }
 
 var envDefault = regexp.MustCompile(`\$\{(\w+):?[-+]`)
 
 // parseEnv parses a file of variables. Those that it uses without defining them stay: this machine's have other values.
-func parseEnv(text string) (map[string]string, error) {
+func parseEnv(b *budget.Budget, text string) (map[string]string, error) {
 	optional := map[string]bool{}
 	for _, match := range envDefault.FindAllStringSubmatch(text, -1) {
 		optional[match[1]] = true
 	}
-	own, err := dotenv.ParseWithLookup(strings.NewReader(text), func(string) (string, bool) { return "", false })
-	if err != nil {
+	own, values := map[string]string{}, map[string]string{}
+	if err := variables.Parse(b, text, own, variables.None); err != nil {
 		return nil, err
 	}
-	return dotenv.ParseWithLookup(strings.NewReader(text), func(name string) (string, bool) {
+	err := variables.Parse(b, text, values, func(name string) (string, bool) {
 		_, defined := own[name]
 		return "${" + name + "}", !defined && !optional[name]
 	})
+	if err != nil {
+		return nil, err
+	}
+	return values, nil
 }
 
 // developerFile matches files with the variables of a developer's machine. The target has files of its own with these

@@ -51,7 +51,10 @@ var skipped = []string{
 }
 
 // sourcesAt returns the descriptions at a path.
-func sourcesAt(path string) []source {
+func sourcesAt(path string) []source { return sourcesBelow(path, map[string]bool{}) }
+
+// sourcesBelow follows each link once, because links can lead to each other's folders.
+func sourcesBelow(path string, followed map[string]bool) []source {
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil
@@ -72,7 +75,15 @@ func sourcesAt(path string) []source {
 		if entry.IsDir() && slices.Contains(skipped, entry.Name()) || slices.Contains(variableFolders, entry.Name()) {
 			continue
 		}
-		found = append(found, sourcesAt(inner)...)
+		if entry.Type()&os.ModeSymlink != 0 {
+			real, _ := filepath.EvalSymlinks(path) // it was read
+			link := filepath.Join(real, entry.Name())
+			if followed[link] {
+				continue
+			}
+			followed[link] = true
+		}
+		found = append(found, sourcesBelow(inner, followed)...)
 	}
 	return found
 }

@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/stack/parity"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
@@ -121,11 +122,17 @@ func (c cluster) container(o object, pod, container *yaml.Node) workload {
 		memory: yamltree.Text(yamltree.Get(container, "resources", "limits", "memory")),
 	}
 	w.options = w.source
-	c.environment(&w, o, container)
-	for _, key := range []string{"command", "args"} {
-		for _, word := range yamltree.Items(yamltree.Get(container, key)) {
-			w.command, w.options = append(w.command, w.substitute(yamltree.Text(word))), o.at(word)
+	if _, err := budget.Run(o.source, func(b *budget.Budget) (any, error) {
+		c.environment(b, &w, o, container)
+		for _, key := range []string{"command", "args"} {
+			for _, word := range yamltree.Items(yamltree.Get(container, key)) {
+				w.command, w.options = append(w.command, w.substitute(b, yamltree.Text(word))), o.at(word)
+			}
 		}
+		return nil, nil
+	}); err != nil {
+		w.env, w.command, w.partial = nil, nil, true
+		w.unread = append(w.unread, parity.Unread{Source: w.source, Reason: err.Error()})
 	}
 	c.files(&w, o, pod, container)
 	return w

@@ -2,6 +2,7 @@ package sources
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/stack/parity"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
@@ -20,7 +22,8 @@ import (
 // the host's git, whose options a cloned repository can choose.
 type offline struct {
 	filesys.FileSystem
-	root string
+	root   string
+	budget *budget.Budget
 	// missing are the resources that were left out.
 	missing []parity.Unread
 }
@@ -30,8 +33,18 @@ var kustomizationFile = regexp.MustCompile(`^(kustomization\.ya?ml|Kustomization
 // remote matches what kustomize takes for an address instead of a path.
 var remote = regexp.MustCompile(`(?i)^(git::)?((ssh|https?|file)://|gh:|[a-z][a-z0-9-]*@|github\.com[/:])`)
 
+// Steps for a file, and further ones for a kustomization. Kustomizations can use each other many times.
+const (
+	fileSteps          = 100
+	kustomizationSteps = 1000
+)
+
 // ReadFile implements filesys.FileSystem.
 func (o *offline) ReadFile(path string) ([]byte, error) {
+	o.budget.Steps(fileSteps)
+	if info, err := os.Stat(path); err == nil {
+		o.budget.Bytes(int(info.Size()))
+	}
 	content, err := o.FileSystem.ReadFile(path)
 	if err != nil {
 		return nil, err
@@ -42,6 +55,7 @@ func (o *offline) ReadFile(path string) ([]byte, error) {
 	if err != nil || !kustomizationFile.MatchString(filepath.Base(path)) {
 		return content, err
 	}
+	o.budget.Steps(kustomizationSteps)
 	var k types.Kustomization
 	if err := k.Unmarshal(content); err != nil {
 		return nil, err

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
+
+	"github.com/paws360/pawskind/internal/budget"
 )
 
 func readKustomization(t *testing.T, text string) (*offline, string, error) {
@@ -16,7 +18,7 @@ func readKustomization(t *testing.T, text string) (*offline, string, error) {
 	file := filepath.Join(folder, "kustomization.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "deployment.yaml"), nil, 0o600))
-	o := &offline{FileSystem: filesys.MakeFsOnDisk(), root: folder}
+	o := &offline{FileSystem: filesys.MakeFsOnDisk(), root: folder, budget: &budget.Budget{}}
 	content, err := o.ReadFile(file)
 	return o, string(content), err
 }

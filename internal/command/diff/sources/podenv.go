@@ -8,12 +8,13 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
 // environment adds the variables of a container, also those from ConfigMaps and Secrets. The last source of envFrom
 // wins over earlier ones, and env over all of them.
-func (c cluster) environment(w *workload, o object, container *yaml.Node) {
+func (c cluster) environment(b *budget.Budget, w *workload, o object, container *yaml.Node) {
 	values := map[string]variable{}
 	for _, from := range yamltree.Items(yamltree.Get(container, "envFrom")) {
 		c.envFrom(w, o, from, values)
@@ -34,8 +35,9 @@ func (c cluster) environment(w *workload, o object, container *yaml.Node) {
 		case from != nil:
 			continue // a field of the pod
 		default:
+			b.Steps(len(values) / 10)
 			w.env = slices.Collect(maps.Values(values)) // a value can use earlier variables
-			v.value = w.substitute(yamltree.Text(yamltree.Get(entry, "value")))
+			v.value = w.substitute(b, yamltree.Text(yamltree.Get(entry, "value")))
 		}
 		values[name] = v
 	}
@@ -89,8 +91,8 @@ func (c cluster) configKey(v *variable, o object, reference *yaml.Node) {
 var podReference = regexp.MustCompile(`\$?\$\([A-Za-z_][\w.-]*\)`)
 
 // substitute replaces $(NAME) by the container's variables, as Kubernetes does. $$(NAME) stands for itself.
-func (w workload) substitute(text string) string {
-	return podReference.ReplaceAllStringFunc(text, func(found string) string {
+func (w workload) substitute(b *budget.Budget, text string) string {
+	return b.Replace(podReference, text, func(found string) string {
 		if strings.HasPrefix(found, "$$") {
 			return found[1:]
 		}

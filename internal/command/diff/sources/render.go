@@ -1,13 +1,11 @@
 package sources
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"sync"
 
 	"go.yaml.in/yaml/v3"
@@ -27,10 +25,9 @@ func (l location) kustomize(folder string) (parity.Facts, error) {
 	if err != nil {
 		return parity.Facts{}, err
 	}
-	files := &offline{FileSystem: filesys.MakeFsOnDisk(), root: l.root}
-	restore := muteStderr()
+	files := &offline{FileSystem: filesys.MakeFsOnDisk(), root: l.root, budget: l.budget}
+	defer muteStderr()()
 	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, folder)
-	restore()
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("render %s: %w", source, err)
 	}
@@ -72,21 +69,17 @@ func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) 
 		return parity.Facts{}, fmt.Errorf("read %s: %w", source, err)
 	}
 	defer func() { _ = confined.RemoveAll(filepath.Dir(rendered)) }()
-	args := []string{"template"}
+	args := []string{program, "template"}
 	values := l.valueFiles(chart)
 	for _, file := range values {
 		args = append(args, "--values", file)
 	}
 	// The name of a folder must not be an option.
-	command := exec.CommandContext(ctx, program, append(args, "--", filepath.Base(chart), rendered)...)
-	var out, stderr bytes.Buffer
-	command.Stdout, command.Stderr = &out, &stderr
-	if err := command.Run(); err != nil {
-		cause, _, _ := strings.Cut(strings.TrimPrefix(stderr.String(), "Error: "), "\n\n") // the rest advises --debug
-		return parity.Facts{}, fmt.Errorf("render %s: %s. If your pipeline passes values with --set, "+
-			"write them into the file of values", source, strings.Join(strings.Fields(cause), " "))
+	out, err := runHelm(ctx, l.budget, source, append(args, "--", filepath.Base(chart), rendered))
+	if err != nil {
+		return parity.Facts{}, err
 	}
-	objects, err := readObjects(source, out.Bytes(), true)
+	objects, err := readObjects(source, out, true)
 	facts := manifests(l.name, l.rules, objects)
 	if len(values) == 0 && l.name != "" {
 		facts.Miss(source, "there is no file with the values of "+l.name+", such as values-"+l.name+

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
@@ -32,6 +33,8 @@ type location struct {
 	rules      *parity.Rules
 	// values is the file with the values of a Helm chart, if the target names it.
 	values string
+	// budget is that of the source that is being read.
+	budget *budget.Budget
 }
 
 // ErrNothing means that a path has no description that can be read. The facts then have the files that are there.
@@ -45,10 +48,12 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 		l.name = nameIn(relative(p.Root, paths[0]))
 	}
 	var sources []source
+	searched := budget.Watch(relative(p.Root, paths[0]))
 	for _, path := range paths {
 		sources = append(sources, l.sources(path)...)
 	}
 	remainder := l.remainder(paths, p.Named)
+	searched()
 	if len(sources) == 0 {
 		return parity.Facts{Unread: remainder}, ErrNothing
 	}
@@ -58,9 +63,12 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 	var failed []error
 	var lockTime time.Time
 	for _, group := range grouped(sources) {
-		found, err := l.read(ctx, group)
+		name := relative(p.Root, group[0].path)
+		found, err := budget.Run(name, func(b *budget.Budget) (parity.Facts, error) {
+			l.budget = b
+			return l.read(ctx, group)
+		})
 		if err != nil {
-			name := relative(p.Root, group[0].path)
 			found.Miss(name, strings.TrimPrefix(err.Error(), name+": "))
 			failed = append(failed, err)
 		}

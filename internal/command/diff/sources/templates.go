@@ -25,7 +25,9 @@ func (l location) readTemplates(t *target, p *ansible.Project, component, host s
 		if match := templateFolder.FindStringSubmatch(filepath.ToSlash(path)); match != nil {
 			role = match[1]
 		}
+		leave := l.budget.In(relative(l.root, path))
 		facts := l.readTemplate(path, component, jinja.Render(string(content), p.Variables(host, role)))
+		leave()
 		if strings.Contains(filepath.Base(path), "patroni") {
 			patroni = append(patroni, facts)
 		} else {

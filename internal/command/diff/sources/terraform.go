@@ -32,13 +32,15 @@ type module struct {
 	values  map[string]cty.Value
 	sources map[string]string
 	context *hcl.EvalContext
+	// parsed has the files of all modules. A module can be called many times.
+	parsed map[string]parsedFile
 	// depth is how many modules called this one.
 	depth int
 }
 
 // terraform reads the managed databases of a module and those of the modules that it uses, and else its variables.
 func (l location) terraform(folder string) (parity.Facts, error) {
-	m := module{location: l, target: newTarget(l.name, l.rules), folder: folder}
+	m := module{location: l, target: newTarget(l.name, l.rules), folder: folder, parsed: map[string]parsedFile{}}
 	m.read(nil)
 	m.target.finish()
 	for _, name := range slices.Sorted(maps.Keys(m.sources)) {
@@ -55,6 +57,7 @@ func (l location) terraform(folder string) (parity.Facts, error) {
 
 // read reads a module with the inputs that another module passes.
 func (m *module) read(inputs map[string]cty.Value) {
+	m.budget.Steps(moduleSteps)
 	m.values, m.sources, m.broken = map[string]cty.Value{}, map[string]string{}, map[string]bool{}
 	files, _ := confined.Glob(m.folder, "*.tf")
 	for _, file := range files {
@@ -82,7 +85,8 @@ func (m *module) read(inputs map[string]cty.Value) {
 	for _, root := range []string{"data", "module", "path", "terraform", "each", "count", "self"} {
 		unknown[root] = cty.DynamicVal
 	}
-	m.context = &hcl.EvalContext{Variables: unknown, Functions: terraformFunctions}
+	m.context = &hcl.EvalContext{Variables: unknown, Functions: growingFunctions(m.budget)}
+	maps.Copy(m.context.Functions, terraformFunctions)
 	m.readLocals()
 	m.resources()
 	for block := range m.blocks("module") {
@@ -90,8 +94,24 @@ func (m *module) read(inputs map[string]cty.Value) {
 	}
 }
 
-// parse reads a file as far as possible. Old versions of Terraform accepted lines that are errors now.
+// parsedFile is what could be read of a file. The body can be nil.
+type parsedFile struct {
+	body   hcl.Body
+	broken bool
+}
+
+// parse returns the body of a file, which it reads only once.
 func (m *module) parse(name string) hcl.Body {
+	if _, known := m.parsed[name]; !known {
+		body := m.parseFile(name)
+		m.parsed[name] = parsedFile{body, m.broken[name]}
+	}
+	m.broken[name] = m.parsed[name].broken
+	return m.parsed[name].body
+}
+
+// parseFile reads a file as far as possible. Old versions of Terraform accepted lines that are errors now.
+func (m *module) parseFile(name string) hcl.Body {
 	content, err := readFile(name)
 	if err == nil {
 		err = checkNesting(content)
@@ -100,6 +120,8 @@ func (m *module) parse(name string) hcl.Body {
 		m.target.Miss(relative(m.root, name), err.Error())
 		return nil
 	}
+	defer m.budget.In(relative(m.root, name))()
+	m.budget.Steps(len(content) / bytesPerStep)
 	parser, parsed, problems := hclparse.NewParser(), (*hcl.File)(nil), hcl.Diagnostics(nil)
 	if strings.HasSuffix(name, ".json") {
 		parsed, problems = parser.ParseJSON(content, name)
@@ -114,6 +136,9 @@ func (m *module) parse(name string) hcl.Body {
 	}
 	if parsed == nil {
 		return nil
+	}
+	if body, isHCL := parsed.Body.(*hclsyntax.Body); isHCL {
+		_ = hclsyntax.Walk(body, &meter{budget: m.budget, file: relative(m.root, name)}) // it reports nothing
 	}
 	return parsed.Body
 }
@@ -164,7 +189,7 @@ func (m *module) called(block *hclsyntax.Block) {
 		}
 		inputs[name] = value
 	}
-	inner := module{location: m.location, target: m.target, folder: folder, depth: m.depth + 1}
+	inner := module{location: m.location, target: m.target, folder: folder, parsed: m.parsed, depth: m.depth + 1}
 	if inner.depth > maxModules {
 		m.target.Miss(at, "the modules call each other without an end")
 		return
