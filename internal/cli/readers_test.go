@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -20,8 +21,10 @@ import (
 	"github.com/paws360/pawskind/internal/command/init/plan"
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/project/detect"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/stack/parity"
 )
 
 // secret is a value that no message may have.
@@ -74,8 +77,16 @@ func readProject(t *testing.T, root, changed string) (messages []error) {
 	case "k8s", "ansible", "tf":
 		rules, failed := comparison.ReadRules(config)
 		require.NoError(t, failed)
-		_, _, err = comparison.ReadTarget(t.Context(), config, strings.Replace(top, "tf", "terraform", 1), rules)
+		var facts parity.Facts
+		facts, _, err = comparison.ReadTarget(t.Context(), config, strings.Replace(top, "tf", "terraform", 1), rules)
+		for _, unread := range facts.Unread {
+			if strings.Contains(unread.Reason, "exceeds the limit") {
+				messages = append(messages, errors.New(unread.Reason))
+			}
+		}
 	default:
+		_, err = detect.Find(root)
+		messages = append(messages, err)
 		_, err = plan.Find(t.Context(), root, "")
 		messages = append(messages, err)
 		quiet := func(string, ...any) {}
@@ -92,11 +103,7 @@ func readProject(t *testing.T, root, changed string) (messages []error) {
 func eachFile(t *testing.T, try func(t *testing.T, name string, read func(content string) string)) {
 	for name := range validFiles {
 		t.Run(name, func(t *testing.T) {
-			root := t.TempDir()
-			for name, content := range validFiles {
-				require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o755))
-				require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o600))
-			}
+			root := projectWith(t, nil)
 			try(t, name, func(content string) (messages string) {
 				require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o600))
 				require.NotPanics(t, func() { messages = fmt.Sprint(readProject(t, root, name)) }, "%.500q", content)
