@@ -29,7 +29,7 @@ var unconfined = strings.Fields(
 		// They run in the cluster.
 		`agent member operator stack toolbox ` +
 		// They use only files of this machine and of pawskind itself.
-		`command/dev/jvm command/dev/names command/doctor/platform command/lifecycle/clock host/engine host/images/bake
+		`command/doctor/platform command/lifecycle/clock host/engine host/images/bake
 		host/images/nodeimage host/noregistry host/preflight host/release ` +
 		// They run the repository's own commands on this machine, because the user has asked for that.
 		`command/ci/cache command/ci/runner command/ci/schedule command/ci/services command/ci/toolchain

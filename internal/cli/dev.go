@@ -46,7 +46,7 @@ When the command ends, or this machine does, the app's pods serve again.`,
 // Dev runs apps on this machine in the place of their pods, and keeps them up to date with their sources.
 func (a *App) Dev(ctx context.Context, o session.Options) error {
 	s, _, err := progress.During(a, func(p *progress.Progress) (*session.Session, error) {
-		return session.New(ctx, a.Workspace, o, p)
+		return session.New(ctx, a.Workspace, o, p, a.ConfirmLoss)
 	})
 	if err != nil {
 		return err

@@ -65,6 +65,11 @@ func (a *App) ParityLock(ctx context.Context, o LockOptions) error {
 		_, err := a.Out.Write(lock.Content)
 		return err
 	}
+	if question := lock.Replaces(o.File); question != "" {
+		if err := a.ConfirmLoss(question); err != nil {
+			return err
+		}
+	}
 	if err := project.ReplaceFile(o.File, string(lock.Content)); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", o.File).Because(err)
 	}

@@ -93,7 +93,7 @@ func readProject(t *testing.T, root, changed string) (messages []error) {
 		_, err = up.DryRun(
 			t.Context(),
 			&workspace.Workspace{Config: workspace.Read(context.Background(), config, config.ClusterData()), Notify: quiet},
-			up.Options{},
+			up.Options{}, false,
 		)
 	}
 	return append(messages, err)

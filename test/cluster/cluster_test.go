@@ -14,8 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
@@ -23,6 +21,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/test/leftover"
 	"github.com/paws360/pawskind/test/slice"
 )

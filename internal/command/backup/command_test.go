@@ -9,11 +9,10 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/datadir"
-
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"

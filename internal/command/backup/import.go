@@ -16,10 +16,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // importedDatabase is the database into which a dump without a name of its own is read.

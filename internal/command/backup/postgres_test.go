@@ -10,11 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/paws360/pawskind/internal/command/backup/pgtools"
-
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
+	"github.com/paws360/pawskind/internal/command/backup/pgtools"
 	"github.com/paws360/pawskind/internal/host/images"
 )
 

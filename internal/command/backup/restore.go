@@ -8,12 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/pgtools"
 	"github.com/paws360/pawskind/internal/command/backup/scratch"
 	"github.com/paws360/pawskind/internal/command/snapshot"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"
 )

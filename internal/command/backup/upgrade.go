@@ -7,11 +7,10 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"

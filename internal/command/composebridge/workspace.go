@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
-
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 

@@ -52,7 +52,7 @@ func (s *Server) reports(path ...string) http.Handler {
 			answer(w, nil, err)
 			return
 		}
-		root, err := os.OpenRoot(filepath.Join(append([]string{project.Config.Local()}, path...)...))
+		root, err := confined.OpenRoot(filepath.Join(append([]string{project.Config.Local()}, path...)...))
 		if err != nil || filepath.Ext(request.URL.Path) != ".html" {
 			http.NotFound(w, request)
 			return

@@ -5,9 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 )
 

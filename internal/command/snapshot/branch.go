@@ -3,9 +3,8 @@ package snapshot
 import (
 	"context"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/githook"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"

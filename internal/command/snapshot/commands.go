@@ -7,9 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"

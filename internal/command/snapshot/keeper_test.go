@@ -2,6 +2,7 @@ package snapshot
 
 import (
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,10 +14,13 @@ import (
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/engine/enginetest"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/testing/fstest"
 )
 
 func TestRemove_RefusesTheWholeStore(t *testing.T) {
@@ -108,4 +112,31 @@ func TestCheckRestore_RefusesDataOfAnotherVersion(t *testing.T) {
 	require.NoError(t, k.CheckRestore(snapshotstore.Snapshot{Name: "saved"}, env))
 	env.Spec.Postgres.Version = "17"
 	require.ErrorContains(t, k.CheckRestore(snapshotstore.Snapshot{Name: "saved"}, env), "15")
+}
+
+// After an undo, the snapshot has the data that was there since the drill. The next drill must not delete it.
+func TestReplace_KeepsTheDataThatARolledBackDrillReplaces(t *testing.T) {
+	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0"}' ;;`)
+	k := withSnapshots(t, "during-drill-1", "during-drill-2")
+	for _, name := range []string{"during-drill-1", "during-drill-2"} {
+		require.NoError(t, k.describe(name))
+		require.NoError(t, os.CopyFS(k.Store().Data(name), fstest.MapFS{datadir.Mark: {}, "shop/data-a/" + name: {}}))
+	}
+	require.NoError(t, os.CopyFS(k.Config.ClusterData(), fstest.MapFS{datadir.Mark: {}, "shop/data-a/present": {}}))
+	require.NoError(t, os.WriteFile(k.Config.SecretsFile(), []byte("A=1\n"), 0o600))
+	require.NoError(t, k.Config.Begin(project.Unfinished{Operation: project.Upgrade}))
+	one, err := k.Find("during-drill-2")
+	require.NoError(t, err)
+	require.True(t, one.Undoes())
+	kept, err := k.Replace(t.Context(), one, render.Default(), true, progress.New(io.Discard, progress.Style{}))
+	require.NoError(t, err)
+	require.FileExists(t, k.Config.ClusterData()+"/shop/data-a/during-drill-2")
+	require.NoFileExists(t, k.Config.UnfinishedFile(project.Upgrade), "the data is whole again")
+	require.NoFileExists(t, k.Config.UnfinishedFile(project.Exchange))
+
+	place, err := k.Data(t.Context())
+	require.NoError(t, err)
+	require.NoError(t, k.Store().DeleteRolledBack(t.Context(), place))
+	require.NoDirExists(t, k.Store().Path("during-drill-1"))
+	require.FileExists(t, k.Store().Data(kept)+"/shop/data-a/present")
 }

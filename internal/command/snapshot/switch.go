@@ -9,11 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-	"github.com/paws360/pawskind/internal/host/datadir"
-
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/problem"

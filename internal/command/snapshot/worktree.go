@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 
 	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"

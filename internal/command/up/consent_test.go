@@ -12,12 +12,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"

@@ -3,9 +3,8 @@ package up
 import (
 	"context"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
 	"github.com/paws360/pawskind/internal/host/kube"

@@ -4,9 +4,8 @@ import (
 	"context"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/host/datadir"
-
 	"github.com/paws360/pawskind/internal/command/secrets/generate"
+	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 )

@@ -4,11 +4,10 @@ package up
 import (
 	"context"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/composebridge"
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/appimages"

@@ -7,12 +7,11 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 	"sigs.k8s.io/yaml"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 )
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/internal/problem"
 )
 

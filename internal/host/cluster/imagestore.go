@@ -10,9 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/internal/host/engine"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // storePath is containerd's folder in a node.

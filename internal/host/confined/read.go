@@ -83,3 +83,8 @@ func Glob(folder string, pattern ...string) ([]string, error) {
 	literal := strings.NewReplacer(`\`, `\\`, "[", `\[`, "*", `\*`, "?", `\?`).Replace(folder)
 	return filepath.Glob(filepath.Join(append([]string{literal}, pattern...)...))
 }
+
+// OpenRoot is os.OpenRoot. No link leads it out of a project.
+func OpenRoot(folder string) (*os.Root, error) {
+	return in(folder, (*os.Root).OpenRoot, func() (*os.Root, error) { return os.OpenRoot(folder) })
+}

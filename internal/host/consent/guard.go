@@ -39,7 +39,12 @@ func Guard(q Question, words []string) (release func()) {
 	defer guard.Unlock()
 	guard.question, guard.words, guard.config, guard.refused = q, words, nil, nil
 	confined.SetGate(check)
-	return func() { confined.SetGate(nil) }
+	return func() {
+		guard.Lock()
+		defer guard.Unlock()
+		guard.question = Question{}
+		confined.SetGate(nil)
+	}
 }
 
 // Survey calls a reader of a project's files, and returns those that it may not read yet. It has got them as empty.
@@ -57,6 +62,19 @@ func Survey(c *project.Config, read func()) (refused []string) {
 	}()
 	read()
 	return nil
+}
+
+// Need asks for a want in the middle of a command, unless the user has typed or agreed to it.
+func Need(c *project.Config, want Want) error {
+	guard.Lock()
+	defer guard.Unlock()
+	q := guard.question
+	if q.Confirm == nil || slices.Contains(guard.words, want.What) { // without a guard, all reads pass
+		return nil
+	}
+	q.Wants = []Want{want}
+	_, err := q.Ask(c)
+	return err
 }
 
 func check(path string) error {

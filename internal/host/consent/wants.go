@@ -27,6 +27,7 @@ const (
 	Data           Kind = "data"
 	Privilege      Kind = "privilege"
 	Address        Kind = "address"
+	Cluster        Kind = "cluster"
 )
 
 // MountKind returns the kind of access to a mounted folder.
@@ -58,6 +59,8 @@ func (w Want) String() string {
 		return who + " reads " + w.What
 	case Build:
 		return who + " is built from " + w.What
+	case Cluster:
+		return who + " reads the settings and Secrets of your cluster " + w.What
 	case Data:
 		return "the data is kept in " + w.What
 	case Privilege:
@@ -147,7 +150,7 @@ func Open(wants, agreed []Want) []Want {
 // isIn reports whether another want includes this one. Which service has it does not matter: the repository chooses
 // that.
 func (w Want) isIn(other Want) bool {
-	if w.Kind == File && slices.Contains([]Kind{Folder, ReadOnlyFolder, Build}, other.Kind) {
+	if w.Kind == File && slices.Contains([]Kind{Folder, ReadOnlyFolder, Build, File}, other.Kind) {
 		return project.Within(other.What, w.What)
 	}
 	return other.What == w.What && (other.Kind == w.Kind || other.Kind == Folder && w.Kind == ReadOnlyFolder)

@@ -6,10 +6,9 @@ import (
 	"runtime"
 	"testing"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine/enginetest"
 )
 

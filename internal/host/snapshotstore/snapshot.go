@@ -13,10 +13,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/project"
-
-	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // Snapshot is a copy of a cluster's data.

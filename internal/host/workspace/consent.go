@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
-
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/git"

@@ -9,11 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/host/confined"
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/budget"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
 	"github.com/paws360/pawskind/internal/host/project/detect"

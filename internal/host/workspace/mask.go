@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/mask"
@@ -38,8 +39,9 @@ func (w *Workspace) Mask() *mask.Set {
 	}
 	learnSpec(hide, w.Config.Spec)
 	files, _ := confined.Glob(w.Config.Root, ".env*")
+	grant := consent.Given(w.Config) // a mask asks no question
 	for _, file := range files {
-		if !envTemplate.MatchString(filepath.Base(file)) {
+		if _, err := grant.Path(consent.File, file); err == nil && !envTemplate.MatchString(filepath.Base(file)) {
 			for name, value := range variablesIn(file) {
 				hide.LearnVariable(name, value)
 			}
@@ -113,7 +115,7 @@ func variablesIn(file string) iter.Seq2[string, string] {
 		if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() { // a pipe would block
 			return
 		}
-		content, _ := confined.ReadFile(file)
+		content, _ := confined.ReadOwn(file)
 		for _, match := range envVariable.FindAllStringSubmatch(string(content), -1) {
 			name, double, single, bare := match[1], match[2], match[3], strings.Trim(match[4], " \t\r\"'")
 			if !yield(name, double+single+bare) ||

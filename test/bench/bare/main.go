@@ -10,13 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/test/leftover"
-
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 	"sigs.k8s.io/kind/pkg/cluster"
 
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/nodeimage"
+	"github.com/paws360/pawskind/test/leftover"
 )
 
 func main() {

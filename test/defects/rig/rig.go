@@ -18,13 +18,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/google/uuid"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/paws360/pawskind/internal/agent/faults/tap"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/build"

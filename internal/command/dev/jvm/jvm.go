@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // oldest is the first version with java.net.spi.InetAddressResolverProvider.
@@ -25,7 +27,7 @@ func Home() string {
 	home, _ := os.UserHomeDir()
 	own, _ := filepath.Glob(filepath.Join(home, ".sdkman/candidates/java/*"))
 	for _, folder := range append(append(append([]string{os.Getenv("JAVA_HOME")}, candidates...), mac...), own...) {
-		release, err := os.ReadFile(filepath.Join(folder, "release"))
+		release, err := confined.ReadOwn(filepath.Join(folder, "release"))
 		if err != nil {
 			continue
 		}
@@ -59,26 +61,26 @@ func (a Agent) Build(folder, home string) (string, error) {
 	if _, err := os.Stat(jar); err == nil {
 		return jar, nil
 	}
-	work, err := os.MkdirTemp(folder, a.Class+"-")
+	work, err := confined.MkdirTemp(folder, a.Class+"-")
 	if err != nil {
 		return "", err
 	}
-	defer func() { _ = os.RemoveAll(work) }()
+	defer func() { _ = confined.RemoveAll(work) }()
 	classes, source := filepath.Join(work, "classes"), filepath.Join(work, a.Class+".java")
 	manifest, unfinished := filepath.Join(work, "manifest"), filepath.Join(work, "agent.jar")
 	const attributes = "Premain-Class: %s\nCan-Redefine-Classes: true\n"
 	if err := errors.Join(
-		os.Mkdir(classes, 0o700),
-		os.WriteFile(source, a.Source, 0o600),
-		os.WriteFile(manifest, fmt.Appendf(nil, attributes, a.Class), 0o600),
+		confined.Mkdir(classes, 0o700),
+		confined.WriteFile(source, a.Source, 0o600),
+		confined.WriteFile(manifest, fmt.Appendf(nil, attributes, a.Class), 0o600),
 	); err != nil {
 		return "", err
 	}
 	if a.Provides != "" {
 		services := filepath.Join(classes, "META-INF/services")
 		if err := errors.Join(
-			os.MkdirAll(services, 0o700),
-			os.WriteFile(filepath.Join(services, a.Provides), []byte(a.Class+"\n"), 0o600),
+			confined.MkdirAll(services, 0o700),
+			confined.WriteFile(filepath.Join(services, a.Provides), []byte(a.Class+"\n"), 0o600),
 		); err != nil {
 			return "", err
 		}
@@ -91,5 +93,5 @@ func (a Agent) Build(folder, home string) (string, error) {
 			return "", fmt.Errorf("build the agent %s: %w: %s", a.Class, err, out)
 		}
 	}
-	return jar, os.Rename(unfinished, jar)
+	return jar, confined.Rename(unfinished, jar)
 }

@@ -3,10 +3,10 @@ package names
 import (
 	_ "embed"
 	"errors"
-	"os"
 	"path/filepath"
 
 	"github.com/paws360/pawskind/internal/command/dev/jvm"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // Hooks are options that make a runtime know the names. An empty one means that the runtime is not installed.
@@ -26,13 +26,13 @@ var javaHook []byte
 
 // Install writes the hosts and the hooks into a folder.
 func Install(folder string, hosts []Host) (Hooks, error) {
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+	if err := confined.MkdirAll(folder, 0o700); err != nil {
 		return Hooks{}, err
 	}
 	file, script := filepath.Join(folder, "hosts"), filepath.Join(folder, "node.cjs")
 	if err := errors.Join(
-		os.WriteFile(file, []byte(File(hosts)), 0o600),
-		os.WriteFile(script, nodeHook, 0o600),
+		confined.WriteFile(file, []byte(File(hosts)), 0o600),
+		confined.WriteFile(script, nodeHook, 0o600),
 	); err != nil {
 		return Hooks{}, err
 	}

@@ -78,8 +78,11 @@ func (r relays) Start(ctx context.Context, name string) error {
 	if i < 0 {
 		return problem.New(problem.NoService, "the environment has no app %s", name).Do("Run pawskind up")
 	}
-	r.Stop(name)
 	all, created := r.client.Kube.CoreV1().Pods(r.env.Namespace), false
+	if pod, err := all.Get(ctx, relayName(name), metav1.GetOptions{}); err == nil && !isRelay(pod) {
+		return problem.New(problem.RelayFailed, "another pod has the name %s", pod.Name).Do("Give it another name")
+	}
+	r.Stop(name)
 	return wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(ctx context.Context) (bool, error) {
 		if !created {
 			_, err := all.Create(ctx, relayPod(r.env, r.env.Spec.Apps[i], r.image), metav1.CreateOptions{})
@@ -100,8 +103,13 @@ func (r relays) Start(ctx context.Context, name string) error {
 func (r relays) Stop(name string) {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	_ = r.client.Kube.CoreV1().Pods(r.env.Namespace).Delete(ctx, relayName(name), metav1.DeleteOptions{})
+	all := r.client.Kube.CoreV1().Pods(r.env.Namespace)
+	if pod, err := all.Get(ctx, relayName(name), metav1.GetOptions{}); err == nil && isRelay(pod) {
+		_ = all.Delete(ctx, pod.Name, metav1.DeleteOptions{Preconditions: metav1.NewUIDPreconditions(string(pod.UID))})
+	}
 }
+
+func isRelay(pod *corev1.Pod) bool { return pod.Labels[naming.LabelRelay] != "" }
 
 // Connect connects to the tunnel port of a relay. The relay expects its token first, which only users of the cluster's
 // API can read.

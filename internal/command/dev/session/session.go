@@ -16,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/dev"
 	"github.com/paws360/pawskind/internal/command/dev/names"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/images/appimages"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -43,7 +44,9 @@ type Session struct {
 }
 
 // New prepares a session in the project's running environment.
-func New(ctx context.Context, w *workspace.Workspace, o Options, p *progress.Progress) (*Session, error) {
+func New(ctx context.Context, w *workspace.Workspace, o Options, p *progress.Progress, confirm func(string) error) (
+	*Session, error,
+) {
 	client, env, err := w.OwnEnvironment(ctx)
 	if err != nil {
 		return nil, err
@@ -55,6 +58,9 @@ func New(ctx context.Context, w *workspace.Workspace, o Options, p *progress.Pro
 	if err != nil {
 		return nil, err
 	}
+	if err := allowFolders(ctx, w, apps, confirm); err != nil {
+		return nil, err
+	}
 	image, err := appimages.All{Workspace: w, Progress: p}.ProvideToolbox(ctx)
 	if err != nil {
 		return nil, err
@@ -63,6 +69,19 @@ func New(ctx context.Context, w *workspace.Workspace, o Options, p *progress.Pro
 		Options: o, Workspace: w, client: client, env: env, apps: apps, folder: filepath.Join(w.Config.Local(), "dev"),
 		cluster: relays{client, env, image},
 	}, nil
+}
+
+// allowFolders asks for the folders of apps beyond the project's: their tools install and compile there.
+func allowFolders(ctx context.Context, w *workspace.Workspace, apps []App, confirm func(string) error) error {
+	var wants []consent.Want
+	given := consent.Given(w.Config)
+	for _, app := range apps {
+		if _, err := given.Path(consent.Folder, app.Path); app.Path != "" && err != nil {
+			wants = append(wants, consent.Want{Kind: consent.Folder, What: project.Resolve(app.Path), Service: app.Name})
+		}
+	}
+	_, err := w.AskFor(ctx, confirm, wants)
+	return errors.Join(err, w.Config.Prepare())
 }
 
 // Run runs the apps until one of them fails or the context ends. show gets one event after another.

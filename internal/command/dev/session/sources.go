@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/command/dev"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // prepare returns the command for the sources of an app, and starts what keeps it up to date.
@@ -16,7 +17,12 @@ func (s *Session) prepare(ctx context.Context, app App, place *dev.Place) ([]str
 	if app.kind == dev.KindJava {
 		return s.prepareJava(ctx, app, place)
 	}
-	if _, err := os.Stat(filepath.Join(app.Path, "node_modules")); errors.Is(err, os.ErrNotExist) {
+	// An installation that was interrupted leaves a part of node_modules.
+	unfinished := filepath.Join(s.folder, "installing-"+app.Name)
+	if !confined.Exists(app.Path, "node_modules") || confined.Exists(unfinished) {
+		if err := confined.WriteFile(unfinished, nil, 0o600); err != nil {
+			return nil, err
+		}
 		s.say(app.Name, "Installing packages")
 		install := "install"
 		if _, err := os.Stat(filepath.Join(app.Path, "package-lock.json")); err == nil {
@@ -29,6 +35,7 @@ func (s *Session) prepare(ctx context.Context, app App, place *dev.Place) ([]str
 		if out, err := command.CombinedOutput(); err != nil {
 			return nil, errors.New("npm " + install + ": " + strings.TrimSpace(string(out)))
 		}
+		_ = confined.Remove(unfinished) // otherwise they are installed once more
 	}
 	return dev.NodeCommand(app.Path)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
@@ -68,7 +69,15 @@ func UpdateTarget(
 	if env.Spec.Parity == nil {
 		return
 	}
-	c, err := New(ctx, w, env.Spec.Parity.Target, "")
+	var c *Comparison
+	var err error
+	target := env.Spec.Parity.Target
+	if _, declared := w.Config.Parity.Targets[target]; !declared && isCluster(w.Config, target) { // nobody has typed it
+		err = consent.Need(w.Config, consent.Want{Kind: consent.Cluster, What: target})
+	}
+	if err == nil {
+		c, err = New(ctx, w, target, "")
+	}
 	if err == nil {
 		err = c.handOver(ctx, client, env)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/stack/parity"
@@ -40,4 +41,19 @@ func NewLock(ctx context.Context, w *workspace.Workspace, source, name string) (
 	facts.LearnSecrets(hide)
 	content, err := facts.Lock(rules, hide)
 	return Lock{facts.Name, content, len(rules.Known(facts.Facts)), mask.Apply(hide, facts.Unread).Value()}, err
+}
+
+// Replaces returns a question if a file has something else than an earlier lock of the same environment, or "".
+func (l Lock) Replaces(file string) string {
+	content, err := confined.ReadFile(file)
+	if err != nil || len(content) == 0 {
+		return ""
+	}
+	switch earlier, err := parity.ReadLock(file, content); {
+	case err != nil:
+		return file + " is no lock file, and will be replaced. Continue?"
+	case earlier.Name != l.Name:
+		return file + " describes " + earlier.Name + ", and will be replaced by the facts of " + l.Name + ". Continue?"
+	}
+	return ""
 }

@@ -12,6 +12,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/paws360/pawskind/internal/command/diff/sources"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/mask"
@@ -33,10 +35,16 @@ func ReadTarget(
 	var paths, named []string
 	switch {
 	case strings.HasPrefix(location, contextPrefix):
-		facts, err = clusterFacts(ctx, name, strings.TrimPrefix(location, contextPrefix), rules)
+		cluster := strings.TrimPrefix(location, contextPrefix)
+		if err = consent.Need(config, consent.Want{Kind: consent.Cluster, What: cluster}); err == nil {
+			facts, err = clusterFacts(ctx, name, cluster, rules)
+		}
 		return facts, location, err
 	case declared:
 		paths = []string{inProject(config, location)}
+		if err := confined.Check(paths[0]); err != nil { // one question for all its files
+			return facts, "", err
+		}
 	default:
 		if _, err := os.Stat(name); err == nil {
 			paths, name = []string{name}, ""

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"regexp"
 	"strings"
@@ -14,17 +15,28 @@ import (
 	"github.com/paws360/pawskind/internal/budget"
 )
 
-// helmLimits starts a program with the limits of a reader. A system that lacks a limit, or has a lower one, refuses it.
-var helmLimits = fmt.Sprintf(`ulimit -t %.0f 2>/dev/null; ulimit -d %d 2>/dev/null; exec "$@"`,
+// readerLimits starts a program with the limits of a reader. A system that lacks a limit, or has a lower one, refuses it.
+var readerLimits = fmt.Sprintf(`ulimit -t %.0f 2>/dev/null; ulimit -d %d 2>/dev/null; exec "$@"`,
 	budget.MaxCPU.Seconds(), budget.MaxMemory>>10)
 
 var outOfMemory = regexp.MustCompile(`(?m)^fatal error: .*(out of memory|cannot allocate memory)`)
+
+// exceeded returns the error for a program that has ended at one of these limits, or nil.
+func exceeded(source string, state *os.ProcessState, stderr []byte) error {
+	switch {
+	case outOfMemory.Match(stderr):
+		return &budget.Error{File: source, Limit: budget.Memory}
+	case state.UserTime()+state.SystemTime() > budget.MaxCPU-time.Second: // the kernel counts in ticks
+		return &budget.Error{File: source, Limit: budget.CPU}
+	}
+	return nil
+}
 
 // runHelm returns what helm prints for the chart with this name.
 func runHelm(ctx context.Context, b *budget.Budget, source string, command []string) ([]byte, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	helm := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", helmLimits, "sh"}, command...)...)
+	helm := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", readerLimits, "sh"}, command...)...)
 	var stderr bytes.Buffer
 	helm.Stderr, helm.WaitDelay = &stderr, time.Second
 	stdout, err := helm.StdoutPipe()
@@ -40,13 +52,11 @@ func runHelm(ctx context.Context, b *budget.Budget, source string, command []str
 	}
 	err = errors.Join(err, helm.Wait())
 	b.Bytes(len(out))
-	switch state := helm.ProcessState; {
-	case err == nil:
+	if err == nil {
 		return out, nil
-	case outOfMemory.Match(stderr.Bytes()):
-		return nil, &budget.Error{File: source, Limit: budget.Memory}
-	case state.UserTime()+state.SystemTime() > budget.MaxCPU-time.Second: // the kernel counts in ticks
-		return nil, &budget.Error{File: source, Limit: budget.CPU}
+	}
+	if limit := exceeded(source, helm.ProcessState, stderr.Bytes()); limit != nil {
+		return nil, limit
 	}
 	cause, _, _ := strings.Cut(strings.TrimPrefix(stderr.String(), "Error: "), "\n\n") // the rest advises --debug
 	return nil, fmt.Errorf("render %s: %s. If your pipeline passes values with --set, "+

@@ -10,18 +10,16 @@ import (
 
 	nodes "go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/api/types"
-	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/internal/budget"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/stack/parity"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
-// offline is a file system in which no kustomization refers to another machine. kustomize would fetch such entries with
-// the host's git, whose options a cloned repository can choose.
+// offline reads the files of a kustomization, and leaves out or explains the entries that are on another machine.
 type offline struct {
-	filesys.FileSystem
 	root   string
 	budget *budget.Budget
 	// missing are the resources that were left out.
@@ -39,13 +37,12 @@ const (
 	kustomizationSteps = 1000
 )
 
-// ReadFile implements filesys.FileSystem.
-func (o *offline) ReadFile(path string) ([]byte, error) {
+func (o *offline) read(path string) ([]byte, error) {
 	o.budget.Steps(fileSteps)
 	if info, err := os.Stat(path); err == nil {
 		o.budget.Bytes(int(info.Size()))
 	}
-	content, err := o.FileSystem.ReadFile(path)
+	content, err := confined.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +66,7 @@ func (o *offline) ReadFile(path string) ([]byte, error) {
 			}
 		case remote.MatchString(entry):
 			return nil, fmt.Errorf("%s is on another machine, which is not asked", entry)
-		case !o.Exists(filepath.Join(filepath.Dir(path), entry)):
+		case !confined.Exists(filepath.Join(filepath.Dir(path), entry)):
 			return nil, fmt.Errorf("%s needs %s, which does not exist", relative(o.root, path), entry)
 		}
 	}
@@ -117,7 +114,7 @@ func (o *offline) leaveOut(path string, k *types.Kustomization) (changed bool) {
 		switch {
 		case remote.MatchString(entry):
 			reason = entry + " is on another machine, which is not asked"
-		case !o.Exists(filepath.Join(filepath.Dir(path), entry)):
+		case !confined.Exists(filepath.Join(filepath.Dir(path), entry)):
 			reason = entry + " does not exist"
 		default:
 			return false
@@ -131,7 +128,7 @@ func (o *offline) leaveOut(path string, k *types.Kustomization) (changed bool) {
 	k.Bases = slices.DeleteFunc(k.Bases, isMissing)
 	k.SecretGenerator = slices.DeleteFunc(k.SecretGenerator, func(g types.SecretArgs) bool {
 		for _, name := range sourceFiles(g.KvPairSources) {
-			if !o.Exists(filepath.Join(filepath.Dir(path), name)) {
+			if !confined.Exists(filepath.Join(filepath.Dir(path), name)) {
 				changed = true
 				return true
 			}

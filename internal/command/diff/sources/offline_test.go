@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"github.com/paws360/pawskind/internal/budget"
 )
@@ -18,8 +17,8 @@ func readKustomization(t *testing.T, text string) (*offline, string, error) {
 	file := filepath.Join(folder, "kustomization.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "deployment.yaml"), nil, 0o600))
-	o := &offline{FileSystem: filesys.MakeFsOnDisk(), root: folder, budget: &budget.Budget{}}
-	content, err := o.ReadFile(file)
+	o := &offline{root: folder, budget: &budget.Budget{}}
+	content, err := o.read(file)
 	return o, string(content), err
 }
 

@@ -2,15 +2,14 @@ package sources
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"sync"
+	"slices"
 
 	"go.yaml.in/yaml/v3"
-	"sigs.k8s.io/kustomize/api/krusty"
-	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/stack/parity"
@@ -19,19 +18,14 @@ import (
 
 // kustomize reads the objects that a kustomization renders. Files that are not here and entries on other machines are
 // left out.
-func (l location) kustomize(folder string) (parity.Facts, error) {
+func (l location) kustomize(ctx context.Context, folder string) (parity.Facts, error) {
 	source := folderName(l.root, folder)
 	folder, err := filepath.Abs(folder) // a relative one could be an address
 	if err != nil {
 		return parity.Facts{}, err
 	}
-	files := &offline{FileSystem: filesys.MakeFsOnDisk(), root: l.root, budget: l.budget}
-	defer muteStderr()()
-	rendered, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(files, folder)
-	if err != nil {
-		return parity.Facts{}, fmt.Errorf("render %s: %w", source, err)
-	}
-	text, err := rendered.AsYaml()
+	files := &offline{root: l.root, budget: l.budget}
+	text, err := renderApart(ctx, source, folder, files.read)
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("render %s: %w", source, err)
 	}
@@ -43,19 +37,6 @@ func (l location) kustomize(folder string) (parity.Facts, error) {
 	return facts, err
 }
 
-var muted sync.Mutex
-
-// muteStderr drops what kustomize prints to os.Stderr: warnings about deprecated fields, without a file's name.
-func muteStderr() (restore func()) {
-	muted.Lock()
-	before := os.Stderr
-	os.Stderr = nil // writing to it returns an error
-	return func() {
-		os.Stderr = before
-		muted.Unlock()
-	}
-}
-
 // helm reads the objects that a chart renders with the target's values. It runs the installed helm, because charts need
 // the version that their project uses.
 func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) {
@@ -64,14 +45,28 @@ func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) 
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("%s is a Helm chart, and helm is not installed", source)
 	}
-	rendered, missing, err := withoutDependencies(chart)
+	if chart, err = filepath.Abs(chart); err != nil {
+		return parity.Facts{}, err
+	}
+	work, err := confined.MkdirTemp("", "pawskind-chart-")
+	if err != nil {
+		return parity.Facts{}, err
+	}
+	defer func() { _ = confined.RemoveAll(work) }()
+	rendered := filepath.Join(work, "chart")
+	var missing []string
+	if err = l.copyChart(chart, rendered); err == nil {
+		missing, err = dropMissingCharts(rendered)
+	}
 	if err != nil {
 		return parity.Facts{}, fmt.Errorf("read %s: %w", source, err)
 	}
-	defer func() { _ = confined.RemoveAll(filepath.Dir(rendered)) }()
 	args := []string{program, "template"}
 	values := l.valueFiles(chart)
 	for _, file := range values {
+		if err := confined.Check(file); err != nil {
+			return parity.Facts{}, err
+		}
 		args = append(args, "--values", file)
 	}
 	// The name of a folder must not be an option.
@@ -91,49 +86,73 @@ func (l location) helm(ctx context.Context, chart string) (parity.Facts, error) 
 	return facts, err
 }
 
-// withoutDependencies copies a chart without the charts that it needs and that are not there: helm would render
+// copyChart copies the files of a chart, and those that its links lead to. helm would follow them unasked.
+func (l location) copyChart(from, to string) error {
+	defer l.budget.Nest()()
+	entries, err := os.ReadDir(from)
+	if err = errors.Join(err, confined.Mkdir(to, 0o700)); err != nil {
+		return err
+	}
+	for _, entry := range entries {
+		l.budget.Steps(copySteps)
+		source, target := filepath.Join(from, entry.Name()), filepath.Join(to, entry.Name())
+		switch info, failed := os.Stat(source); {
+		case failed != nil, slices.Contains(notInChart, entry.Name()):
+		case info.IsDir():
+			if err = confined.Check(source); err == nil {
+				err = l.copyChart(source, target)
+			}
+		case info.Mode().IsRegular():
+			var content []byte
+			if content, err = confined.ReadFile(source); err == nil {
+				err = confined.WriteFile(target, content, 0o600)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copySteps are charged for each file of a chart.
+const copySteps = 20
+
+// notInChart are folders that a chart in the project's own folder has beside it.
+var notInChart = []string{".git", confined.Local, "node_modules"}
+
+// dropMissingCharts removes from the copy of a chart the charts that it needs and that are not there: helm would render
 // nothing.
-func withoutDependencies(chart string) (folder string, missing []string, err error) {
-	work, err := confined.MkdirTemp("", "pawskind-chart-")
-	if err != nil {
-		return "", nil, err
-	}
-	folder = filepath.Join(work, filepath.Base(chart))
-	if err := os.CopyFS(folder, os.DirFS(chart)); err != nil {
-		return folder, nil, err
-	}
+func dropMissingCharts(folder string) (missing []string, err error) {
 	file := filepath.Join(folder, "Chart.yaml")
 	content, err := readFile(file)
 	if err != nil {
-		return folder, nil, err
+		return nil, err
 	}
 	description := map[string]any{}
 	if err := yamltree.Unmarshal(content, &description); err != nil {
-		return folder, nil, err
+		return nil, err
 	}
 	var present []any
 	dependencies, _ := description["dependencies"].([]any)
 	for _, d := range dependencies {
 		fields, _ := d.(map[string]any)
 		name := fmt.Sprint(fields["name"])
-		if found, _ := confined.Glob(chart, "charts", name+"*"); len(found) > 0 {
+		if found, _ := confined.Glob(folder, "charts", name+"*"); len(found) > 0 {
 			present = append(present, d)
 		} else {
 			missing = append(missing, name)
 		}
 	}
 	if len(missing) == 0 {
-		return folder, nil, nil
+		return nil, nil
 	}
 	description["dependencies"] = present
 	_ = confined.Remove(filepath.Join(folder, "Chart.lock"))
 	if content, err = yaml.Marshal(description); err != nil {
-		return folder, nil, err
+		return nil, err
 	}
-	if err := confined.Remove(file); err != nil { // a link could lead to another project
-		return folder, nil, err
-	}
-	return folder, missing, confined.WriteFile(file, content, 0o644)
+	return missing, confined.WriteFile(file, content, 0o600)
 }
 
 // valueFiles returns the values of the target, such as values-staging.yaml or environments/staging.yaml, in the chart

@@ -43,6 +43,10 @@ var ErrNothing = errors.New("there is no description of an environment")
 // Target reads the description of a target at the paths. Sources that cannot be read are part of the result as unread,
 // unless no source can be read.
 func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) {
+	paths = slices.Clone(paths)
+	for i := range paths {
+		paths[i] = filepath.Clean(paths[i])
+	}
 	l := location{root: p.Root, name: p.Name, rules: p.Rules}
 	if p.Name == "" {
 		l.name = nameIn(relative(p.Root, paths[0]))
@@ -175,7 +179,7 @@ func (l location) read(ctx context.Context, group []source) (parity.Facts, error
 	case composeFile:
 		return l.composeFile(ctx, path)
 	case kustomization:
-		return l.kustomize(path)
+		return l.kustomize(ctx, path)
 	case helmChart:
 		return l.helm(ctx, path)
 	case manifest:

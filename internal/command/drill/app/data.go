@@ -6,9 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/project"
-
 	"github.com/paws360/pawskind/internal/command/snapshot"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
 )

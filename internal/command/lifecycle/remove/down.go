@@ -3,9 +3,8 @@ package remove
 import (
 	"context"
 
-	"github.com/paws360/pawskind/internal/host/cluster"
-
 	"github.com/paws360/pawskind/internal/command/composebridge"
+	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 

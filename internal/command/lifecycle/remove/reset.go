@@ -5,12 +5,11 @@ import (
 	"context"
 	"errors"
 
-	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/host/snapshotstore"
-
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/secrets"
+	"github.com/paws360/pawskind/internal/host/snapshotstore"
 	"github.com/paws360/pawskind/internal/host/workspace"
 )
 

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/render"

@@ -8,9 +8,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images/build"
 	"github.com/paws360/pawskind/internal/host/progress"

@@ -15,7 +15,6 @@ import (
 	"sync"
 
 	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"

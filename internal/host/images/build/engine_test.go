@@ -10,10 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"

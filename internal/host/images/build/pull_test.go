@@ -7,10 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/paws360/pawskind/internal/host/consent"
-
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/engine/enginetest"
 	"github.com/paws360/pawskind/internal/host/images"

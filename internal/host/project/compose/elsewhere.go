@@ -60,7 +60,8 @@ func loadElsewhere(
 	options, err := cli.NewProjectOptions(files, cli.WithWorkingDirectory(filepath.Dir(files[0])),
 		func(o *cli.ProjectOptions) error { o.Environment = env; return nil },
 		cli.WithName("elsewhere"), cli.WithDefaultProfiles(), cli.WithConsistency(false), cli.WithoutEnvironmentResolution,
-		cli.WithoutLabelsResolution, cli.WithLoadOptions(acceptUnset), chargeInterpolation(b))
+		cli.WithoutLabelsResolution, cli.WithLoadOptions(acceptUnset), chargeInterpolation(b),
+		gateIncludes(b, filepath.Dir(files[0])))
 	if err != nil {
 		return nil, unreadable(files[0], err)
 	}

@@ -135,6 +135,9 @@ func load(ctx context.Context, b *budget.Budget, q request) (*Project, error) {
 	if !filepath.IsAbs(file) {
 		location = filepath.Join(root, file)
 	}
+	// Without its .env, the variables of a file are unknown.
+	dotEnv := filepath.Join(filepath.Dir(location), ".env")
+	incomplete = incomplete || !isFolder(dotEnv) && errors.Is(confined.Check(dotEnv), confined.ErrSkipped)
 	options, err := projectOptions(b, location, name)
 	if err != nil {
 		return nil, unreadable(file, err)
@@ -167,9 +170,10 @@ func load(ctx context.Context, b *budget.Budget, q request) (*Project, error) {
 		return nil, err
 	}
 	loaded, err := options.LoadProject(ctx)
-	if incomplete && err != nil && missingEnvFile.MatchString(err.Error()) {
-		if err = cli.WithoutEnvironmentResolution(options); err == nil {
-			loaded, err = options.LoadProject(ctx)
+	if err == nil {
+		read, failed := withFilesOfServices(loaded)
+		if !incomplete || failed == nil || !missingEnvFile.MatchString(failed.Error()) {
+			loaded, err = read, failed
 		}
 	}
 	if err != nil {
@@ -200,10 +204,17 @@ func projectOptions(b *budget.Budget, file, name string) (*cli.ProjectOptions, e
 		cli.WithOsEnv,
 		cli.WithEnvFiles(),
 		func(o *cli.ProjectOptions) error {
+			var err error
+			if o.EnvFiles, err = readable(o.EnvFiles, itself); err != nil {
+				return err
+			}
 			chargeEnvFiles(b, o.EnvFiles, o.Environment.Resolve)
 			return cli.WithDotEnv(o)
 		},
 		chargeInterpolation(b),
+		gateIncludes(b, filepath.Dir(file)),
+		cli.WithoutEnvironmentResolution,
+		cli.WithoutLabelsResolution,
 		cli.WithDefaultProfiles(),
 		cli.WithName(name),
 	)
