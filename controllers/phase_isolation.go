@@ -109,6 +109,7 @@ func (c *surroundings) get(ctx context.Context, reader client.Reader, now time.T
 	}
 	c.cached = isolation.Cluster{
 		Operator: ownNamespace(), PodRanges: podRanges(nodes.Items), API: apiAddresses(slice),
+		Kubelets: kubeletAddresses(nodes.Items),
 	}
 	c.fetched = now
 	return c.cached, nil
@@ -122,6 +123,18 @@ func podRanges(nodes []corev1.Node) []string {
 	}
 	slices.Sort(ranges)
 	return slices.Compact(ranges)
+}
+
+func kubeletAddresses(nodes []corev1.Node) []isolation.Address {
+	var list []isolation.Address
+	for _, n := range nodes {
+		for _, a := range n.Status.Addresses {
+			if a.Type == corev1.NodeInternalIP || a.Type == corev1.NodeExternalIP {
+				list = append(list, isolation.Address{IP: a.Address, Port: n.Status.DaemonEndpoints.KubeletEndpoint.Port})
+			}
+		}
+	}
+	return list
 }
 
 func apiAddresses(slice *discoveryv1.EndpointSlice) []isolation.Address {

@@ -43,6 +43,8 @@ var (
 	drill    = peer{kind: drillClients}
 	manager  = peer{kind: operator}
 	world    = peer{kind: outside}
+	internet = peer{kind: beyondNodes}
+	nodes    = peer{kind: machines}
 	names    = peer{kind: dns}
 	server   = peer{kind: api}
 )
@@ -105,7 +107,8 @@ func appFlows(env *v1alpha1.PawsEnvironment) []flow {
 		{apps, postgres, tcp(naming.PortPostgres)},
 		{apps, redis, tcp(naming.PortRedis)},
 		{apps, sentinel, tcp(naming.PortSentinel)},
-		{apps, world, anyPort}, // such as a payment service
+		{apps, internet, anyPort}, // such as a payment service
+		{apps, nodes, nil},        // such as a collector with a host port
 	}
 	for _, app := range env.Spec.Apps {
 		this := peer{kind: component, name: app.Name}

@@ -33,6 +33,8 @@ type Cluster struct {
 	// API are the addresses of the API server itself, not of its Service: policies apply to the final destination of a
 	// packet.
 	API []Address
+	// Kubelets are the addresses of the nodes, each with the port of its kubelet.
+	Kubelets []Address
 	// Members are addresses by component, from an AddressBook. They may connect wherever the component may.
 	Members map[string][]string
 }

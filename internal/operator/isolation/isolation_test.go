@@ -22,7 +22,8 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 
 var kindCluster = Cluster{
 	Operator: "pawskind-system", PodRanges: []string{"10.244.0.0/24", "10.244.1.0/24", "fd00:10:244::/64"},
-	API: []Address{{IP: "172.18.0.2", Port: 6443}},
+	API:      []Address{{IP: "172.18.0.2", Port: 6443}},
+	Kubelets: []Address{{IP: "172.18.0.3", Port: 10250}, {IP: "172.18.0.2", Port: 10250}},
 }
 
 func environment() *v1alpha1.PawsEnvironment {

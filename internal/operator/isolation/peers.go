@@ -2,6 +2,7 @@ package isolation
 
 import (
 	"net/netip"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metaac "k8s.io/client-go/applyconfigurations/meta/v1"
@@ -19,6 +20,9 @@ const (
 	drillClients
 	operator
 	outside
+	// beyondNodes is outside without machines, which are the nodes and the API server.
+	beyondNodes
+	machines
 	dns
 	api
 )
@@ -79,6 +83,10 @@ func (p peer) reach(
 			WithPodSelector(metaac.LabelSelector().WithMatchLabels(map[string]string{"k8s-app": "kube-dns"})))
 	case outside:
 		return outsideOf(cluster.PodRanges)
+	case beyondNodes:
+		return outsideOf(slices.Concat(cluster.PodRanges, cluster.machines()))
+	case machines:
+		return blocks(cluster.machines())
 	case api:
 		return addresses(cluster.API)
 	}
@@ -103,14 +111,19 @@ func (p peer) reachable(cluster Cluster) bool {
 	switch p.kind {
 	case api:
 		return len(cluster.API) > 0
-	case outside:
+	case outside, beyondNodes:
 		return len(cluster.PodRanges) > 0
+	case machines:
+		return len(cluster.machines()) > 0
 	}
 	return true
 }
 
-// portRules returns the ports of a flow to the peer. Those of the API server depend on the cluster.
+// portRules returns the ports of a flow to the peer. Those of the API server and the nodes depend on the cluster.
 func (p peer) portRules(ports []port, cluster Cluster) []*networkingac.NetworkPolicyPortApplyConfiguration {
+	if p.kind == machines {
+		return portRules(cluster.openPorts())
+	}
 	if p.kind != api {
 		return portRules(ports)
 	}
@@ -133,12 +146,12 @@ func inNamespace(name string) *metaac.LabelSelectorApplyConfiguration {
 	return metaac.LabelSelector().WithMatchLabels(map[string]string{labelNamespace: name})
 }
 
-// outsideOf returns all IPv4 and IPv6 addresses except those of pods. A host's connection to a published port can
+// outsideOf returns all IPv4 and IPv6 addresses except these ranges. A host's connection to a published port can
 // come from various addresses (of the engine's bridge or of a node), but none of them is a pod's.
-func outsideOf(podRanges []string) []*networkingac.NetworkPolicyPeerApplyConfiguration {
+func outsideOf(except []string) []*networkingac.NetworkPolicyPeerApplyConfiguration {
 	four := networkingac.IPBlock().WithCIDR("0.0.0.0/0")
 	six := networkingac.IPBlock().WithCIDR("::/0")
-	for _, r := range podRanges {
+	for _, r := range except {
 		switch prefix, err := netip.ParsePrefix(r); {
 		case err != nil:
 		case prefix.Addr().Is4():
@@ -154,14 +167,24 @@ func outsideOf(podRanges []string) []*networkingac.NetworkPolicyPeerApplyConfigu
 }
 
 func addresses(list []Address) []*networkingac.NetworkPolicyPeerApplyConfiguration {
-	var peers []*networkingac.NetworkPolicyPeerApplyConfiguration
+	return blocks(ranges(list))
+}
+
+// ranges returns a CIDR for each valid address.
+func ranges(list []Address) []string {
+	var cidrs []string
 	for _, a := range list {
-		ip, err := netip.ParseAddr(a.IP)
-		if err != nil {
-			continue
+		if ip, err := netip.ParseAddr(a.IP); err == nil {
+			cidrs = append(cidrs, netip.PrefixFrom(ip, ip.BitLen()).String())
 		}
-		block := netip.PrefixFrom(ip, ip.BitLen()).String()
-		peers = append(peers, networkingac.NetworkPolicyPeer().WithIPBlock(networkingac.IPBlock().WithCIDR(block)))
+	}
+	return cidrs
+}
+
+func blocks(cidrs []string) []*networkingac.NetworkPolicyPeerApplyConfiguration {
+	var peers []*networkingac.NetworkPolicyPeerApplyConfiguration
+	for _, cidr := range cidrs {
+		peers = append(peers, networkingac.NetworkPolicyPeer().WithIPBlock(networkingac.IPBlock().WithCIDR(cidr)))
 	}
 	return peers
 }

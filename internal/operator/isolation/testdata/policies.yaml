@@ -499,10 +499,33 @@ spec:
         except:
         - 10.244.0.0/24
         - 10.244.1.0/24
+        - 172.18.0.2/32
+        - 172.18.0.3/32
     - ipBlock:
         cidr: ::/0
         except:
         - fd00:10:244::/64
+  - ports:
+    - endPort: 65535
+      port: 1
+      protocol: UDP
+    - endPort: 2378
+      port: 1
+      protocol: TCP
+    - endPort: 6442
+      port: 2381
+      protocol: TCP
+    - endPort: 10249
+      port: 6444
+      protocol: TCP
+    - endPort: 65535
+      port: 10251
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 172.18.0.2/32
+    - ipBlock:
+        cidr: 172.18.0.3/32
   - ports:
     - port: 8080
       protocol: TCP
