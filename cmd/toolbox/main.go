@@ -44,7 +44,7 @@ func run(args []string) error {
 		defer stop()
 		return forward.Run(ctx, args[1:])
 	}
-	return fmt.Errorf("usage: toolbox clients | relay PORT | forward PORT=HOST:PORT NAME")
+	return fmt.Errorf("usage: toolbox clients | relay PORT | forward [%s] PORT=HOST:PORT NAME", forward.OtherNetworks)
 }
 
 func serveClients() error {

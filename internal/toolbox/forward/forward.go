@@ -13,12 +13,19 @@ import (
 
 const dialTimeout = 10 * time.Second
 
+// OtherNetworks as the first argument of Run refuses TCP connections that arrive in the network of their target.
+const OtherNetworks = "--other-networks"
+
 // Run listens on ports, and forwards their connections to other addresses until the context ends. An argument is
 // PORT=HOST:PORT, PORT/udp=HOST:PORT, or a host name of this container. If another one gets that name, too, Run ends:
 // clients would write to either. After a comma, an address can follow for networks without DNS.
 func Run(ctx context.Context, arguments []string) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+	otherNetworks := len(arguments) > 0 && arguments[0] == OtherNetworks
+	if otherNetworks {
+		arguments = arguments[1:]
+	}
 	var listeners sync.WaitGroup
 	for _, argument := range arguments {
 		port, target, found := strings.Cut(argument, "=")
@@ -43,7 +50,7 @@ func Run(ctx context.Context, arguments []string) error {
 			return err
 		}
 		context.AfterFunc(ctx, func() { _ = listener.Close() })
-		listeners.Go(func() { stop(serve(ctx, listener, target)) })
+		listeners.Go(func() { stop(serve(ctx, listener, target, otherNetworks)) })
 	}
 	listeners.Wait()
 	return context.Cause(ctx)
@@ -60,7 +67,7 @@ func dial(ctx context.Context, network, target string) (net.Conn, error) {
 	return conn, err
 }
 
-func serve(ctx context.Context, listener net.Listener, target string) error {
+func serve(ctx context.Context, listener net.Listener, target string, otherNetworks bool) error {
 	for {
 		client, err := listener.Accept()
 		if err != nil {
@@ -73,10 +80,19 @@ func serve(ctx context.Context, listener net.Listener, target string) error {
 				return // the client sees a closed connection, as from a server that ends
 			}
 			defer func() { _ = server.Close() }()
+			if otherNetworks && localIP(client) == localIP(server) {
+				return
+			}
 			defer context.AfterFunc(ctx, func() { _, _ = client.Close(), server.Close() })()
 			exchange(client, server)
 		}()
 	}
+}
+
+// localIP returns this container's address in the network of a connection.
+func localIP(conn net.Conn) string {
+	ip, _, _ := net.SplitHostPort(conn.LocalAddr().String())
+	return ip
 }
 
 // exchange copies in both directions. It ends when both sides have.
