@@ -55,6 +55,7 @@ func steps() []step {
 		{name: "storage set up", when: (*Start).creates, run: (*Start).setUpStorage},
 
 		// The cluster exists, and the operator runs.
+		{run: (*Start).separate},
 		{run: (*Start).keepEarlierApps},
 		{run: (*Start).prepareApps},
 		{run: (*Start).findScripts},

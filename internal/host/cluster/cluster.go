@@ -191,7 +191,7 @@ func (c *Cluster) Bootstrapped(ctx context.Context) (bool, error) {
 //go:embed guard.sh
 var guardScript string
 
-// Guard makes the nodes refuse connections to Services that kube-proxy has not set up yet.
+// Guard makes the nodes refuse connections to Services that kube-proxy has not set up yet, and to other projects.
 func (c *Cluster) Guard(ctx context.Context) error {
 	nodes, err := c.Nodes(ctx)
 	if err != nil {
