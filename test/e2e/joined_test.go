@@ -70,6 +70,12 @@ func TestDockerCompose_UsesTheDatabases(t *testing.T) {
 		"docker compose -f compose.yaml -f .local/databases.yaml up")
 	defer run(compose, "down")
 	require.Regexp(t, `client-1 +\| +42`, run(compose, "-f", "compose.yaml", "-f", ".local/databases.yaml", "up"))
+	// Apps of other projects come from kind's network.
+	const ping = `exec 3<>/dev/tcp/$0/6379 && echo PING >&3 && head -n 1 <&3; true`
+	require.NotContains(t, run(engineName, "run", "--rm", "--network=kind", "--entrypoint=bash", client, "-c", ping,
+		addressInKind(t, "pawskind-e2e-joined-databases")), "PONG")
+	require.Contains(t, run(engineName, "run", "--rm", "--network=joined_default", "--entrypoint=bash", client, "-c",
+		ping, "cache"), "PONG")
 	run(program, "drill", "leader-kill", "--yes")
 
 	// A database of Docker Compose has the same name, so that clients would write to either.

@@ -129,6 +129,7 @@ func TestNodeRestart(t *testing.T) {
 	require.Zero(t, r.code, r.all())
 	healthy(t, 3*time.Minute)
 	requireTestData(t)
+	requireApart(t)
 }
 
 // TC-025: a reset needs its confirmation phrase and deletes everything. The next start creates new databases.

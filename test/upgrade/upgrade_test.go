@@ -71,6 +71,7 @@ func updateSampleApps(t *testing.T, old, program string) {
 	require.Equal(t, written, w.read(t), "every acknowledged row")
 	require.Contains(t, redis(t, old, "GET", "key"), "value")
 	require.Contains(t, kubectl(t, old, "get", "configmap", "of-the-user", "-o", "name"), "of-the-user")
+	require.NotContains(t, kubectl(t, old, "get", "secrets", "--all-namespaces", "-o", "name"), "bootstrap-token")
 
 	run(t, old, program, "stop", name)
 	run(t, old, program, "up", name)
