@@ -1,6 +1,6 @@
-// Command vet runs the checks of 'go vet', and that of confined.go, on the packages that its arguments name. 'go vet'
-// also reads all their dependencies, which takes minutes on a new machine. It learns from them only which functions
-// format texts or never return.
+// Command vet runs the checks of 'go vet', and those of confined.go and proof.go, on the packages that its arguments
+// name. 'go vet' also reads all their dependencies, which takes minutes on a new machine. It learns from them only
+// which functions format texts or never return.
 package main
 
 import (
@@ -72,6 +72,7 @@ var checks = []*analysis.Analyzer{
 	lostcancel.Analyzer,
 	nilfunc.Analyzer,
 	printf.Analyzer,
+	proof,
 	shift.Analyzer,
 	sigchanyzer.Analyzer,
 	slog.Analyzer,

@@ -17,8 +17,8 @@ func TestRun_FindsAMistake(t *testing.T) {
 }
 
 func TestRun_FindsUnconfinedAccess(t *testing.T) {
-	for _, name := range []string{"files", "git"} {
-		found, err := run([]string{"./testdata/unconfined/" + name})
+	for _, name := range []string{"unconfined/files", "unconfined/git", "unproven/mount", "unproven/read"} {
+		found, err := run([]string{"./testdata/" + name})
 		require.NoError(t, err)
 		require.True(t, found, name)
 	}

@@ -99,7 +99,12 @@ func (p *project) leavesNothingBehind(t *testing.T) {
 	require.Contains(t, string(shown), "interrupted: no fault is left")
 	require.Equal(t, before, p.orders(t))
 	require.NotContains(t, p.run(t, 0, "snapshot", "list"), "before-drill")
+	require.Contains(t, string(shown), "Rolled back: ")
 	p.becomesHealthy(t)
+	p.run(t, 0, "snapshot", "undo", "--yes")
+	require.NotEqual(t, before, p.orders(t), "what was written during the drill is back")
+	p.run(t, 0, "snapshot", "undo", "--yes")
+	require.Equal(t, before, p.orders(t))
 
 	found := p.drill(t, "--keep-data", "--kind", "reset", "--database", "postgres")
 	require.Equal(t, result.Void, found.Verdict)

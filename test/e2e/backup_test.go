@@ -3,7 +3,9 @@ package e2e
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -70,4 +72,22 @@ func TestBackup_IsRestoredIntoTheRunningStack(t *testing.T) {
 			ok(t, "snapshot", "delete", name)
 		}
 	}
+}
+
+// A backup is read for minutes, while the apps go on writing.
+func TestRestore_KeepsWhatIsWrittenMeanwhile(t *testing.T) {
+	in(t, alone, "data")
+	sql := func(statement string) string { return strings.TrimSpace(ok(t, "psql", "--", "-Atc", statement).stdout) }
+	ok(t, "backup", "earlier")
+	require.Zero(t, whenItPrints(t, "Reading redis.rdb", func(restore *os.Process) {
+		require.NoError(t, restore.Signal(syscall.SIGSTOP))
+		defer func() { require.NoError(t, restore.Signal(syscall.SIGCONT)) }()
+		sql("CREATE TABLE meanwhile AS SELECT 1 AS n")
+	}, "restore", "earlier", "--yes"))
+	require.Empty(t, sql("SELECT to_regclass('meanwhile')"))
+	ok(t, "snapshot", "undo", "--yes")
+	require.Equal(t, "1", sql("SELECT n FROM meanwhile"))
+	require.Empty(t, sql("SELECT datname FROM pg_database WHERE datname LIKE 'pawskind~%'"))
+	sql("DROP TABLE meanwhile")
+	ok(t, "snapshot", "delete", regexp.MustCompile(`before-restore\S+`).FindString(ok(t, "snapshot", "list").stdout))
 }

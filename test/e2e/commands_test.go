@@ -29,6 +29,12 @@ func startPawskind(t *testing.T, args ...string) *exec.Cmd {
 // endAt sends a signal to a command when it prints a text, and returns its exit status.
 func endAt(t *testing.T, signal os.Signal, text string, arguments ...string) int {
 	t.Helper()
+	return whenItPrints(t, text, func(p *os.Process) { require.NoError(t, p.Signal(signal)) }, arguments...)
+}
+
+// whenItPrints calls a function when a command prints a text, and returns the command's exit status.
+func whenItPrints(t *testing.T, text string, do func(*os.Process), arguments ...string) int {
+	t.Helper()
 	command := exec.CommandContext(t.Context(), filepath.Join(checkout, "bin/pawskind"), arguments...)
 	command.Dir = home
 	stderr, err := command.StderrPipe()
@@ -38,7 +44,7 @@ func endAt(t *testing.T, signal os.Signal, text string, arguments ...string) int
 	for lines := bufio.NewScanner(stderr); lines.Scan(); {
 		if !seen && strings.Contains(lines.Text(), text) {
 			seen = true
-			require.NoError(t, command.Process.Signal(signal))
+			do(command.Process)
 		}
 	}
 	_ = command.Wait()

@@ -11,8 +11,16 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// advice returns the arguments of the command that an error advises.
+func advice(t *testing.T, r result, pattern string) string {
+	t.Helper()
+	match := regexp.MustCompile("pawskind (" + pattern + ")").FindStringSubmatch(r.stderr)
+	require.NotNil(t, match, r.all())
+	return match[1]
+}
+
 // A command that ends halfway, by Ctrl-C or killed, leaves the data from before or the new data, the same in all
-// databases. The next start works, and the data from before is still there.
+// databases. The next start works or names the way back, and the data from before is still there.
 func TestInterruptedCommands_LeaveOneState(t *testing.T) {
 	in(t, alone, "interruptions")
 	write := func(t *testing.T, state string) {
@@ -58,7 +66,10 @@ func TestInterruptedCommands_LeaveOneState(t *testing.T) {
 					ok(t, "pause")
 				}
 				t.Logf("exit %d", endAt(t, signal, point.text, strings.Fields(point.command+" --yes")...))
-				ok(t, "up")
+				if r := pawskind(t, "up"); r.code != 0 { // some databases can have the new data, and others not
+					require.Equal(t, []any{"Replacing the data", syscall.SIGKILL}, []any{point.text, signal}, r.all())
+					ok(t, append(strings.Fields(advice(t, r, "restore before-restore[-0-9]+")), "--yes")...)
+				}
 				if read(t) == "old" {
 					ok(t, "snapshot", "restore", replaced(t), "--yes")
 				}

@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,6 +15,14 @@ func TestUpgrade_ToAnotherMajorVersion(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, cache(t).Set(t.Context(), "kept", "yes", 0).Err())
 	ok(t, "upgrade", "postgres", "18", "--rehearse")
+
+	// It is killed when the old data is deleted, and the new version starts.
+	endAt(t, syscall.SIGKILL, "Checking the images", "upgrade", "postgres", "18", "--yes")
+	refused := pawskind(t, "up", "--yes")
+	require.Contains(t, refused.stderr, `Set spec.postgres.version to "17"`)
+	require.Zero(t, command(t, home, nil, "sed", "-i", `s/version: "18"/version: "17"/`, "pawskind.yaml").code)
+	ok(t, append(strings.Fields(advice(t, refused, "snapshot restore postgres-17[-0-9]+")), "--yes")...)
+
 	for _, version := range []string{"18", "17"} {
 		ok(t, "upgrade", "postgres", version, "--yes")
 		var rows int

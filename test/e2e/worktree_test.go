@@ -179,6 +179,9 @@ func TestWorktrees_RunSideBySide(t *testing.T) {
 	defer worktree{t, search.folder + "-moved"}.try("reset", "--confirm", "yes-delete-all-data")
 	require.Contains(t, first.cleanup("--list"), name+", whose folder")
 	first.cleanup()
+	require.Contains(t, command(t, home, nil, engineName, "ps").stdout, cluster.ControlPlane(name), "it runs")
+	engineDoes(t, "kill", cluster.ControlPlane(name))
+	first.cleanup()
 	require.NotContains(t, command(t, home, nil, engineName, "ps", "--all").stdout, name)
 	first.run("health")
 }

@@ -4,8 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/loader"
@@ -39,7 +41,13 @@ func gateIncludes(b *budget.Budget, folder string) cli.ProjectOptionsFn {
 			"include.[].env_file": g.file, "include.[].env_file.[]": g.file,
 			"include.[].project_directory": g.projectFolder, "*.*.extends.file": g.extended,
 		} {
-			casts[path] = func(value string) (any, error) { return value, g.inAllFolders(value, check) }
+			casts[path] = func(value string) (any, error) {
+				err := g.inAllFolders(value, check)
+				if errors.Is(err, confined.ErrSkipped) && strings.Contains(string(path), "env_file") {
+					return os.DevNull, nil
+				}
+				return value, err
+			}
 		}
 		o.Interpolate.TypeCastMapping = casts
 	})

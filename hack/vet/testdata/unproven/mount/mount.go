@@ -1,0 +1,3 @@
+package mount
+
+func Arguments(folder string) []string { return []string{"run", "--volume=" + folder + ":/data"} }
