@@ -96,8 +96,25 @@ func TestGuard_LeavesAReaderAfterAnInterrupt(t *testing.T) {
 	cancel()
 	const ticks = int(grace / interval)
 	require.ErrorIs(t, guarded(ctx, "a", 2*ticks, usage{}), context.Canceled)
-	require.Equal(t, errEnded, guarded(ctx, "a", ticks/2, usage{}), "a command that tidies up can read a file")
-	require.Equal(t, errEnded, guarded(ctx, "", 2*ticks, usage{}), "and it can take longer")
+	require.Equal(t, errEnded, guarded(ctx, "a", ticks/2, usage{}), "a reader that ends soon is waited for")
+	require.Equal(t, errEnded, guarded(ctx, "", 2*ticks, usage{}), "so is other work")
+}
+
+func TestGuard_WaitsForAReaderThatTidiesUp(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	clock := make(chan time.Time)
+	tick := func() {
+		for range 2 * grace / interval {
+			clock <- time.Time{}
+		}
+	}
+	require.NoError(t, guard(ctx, func() error {
+		cancel()
+		tick()
+		defer Watch("a")()
+		tick()
+		return nil
+	}, clock, measure))
 }
 
 func TestMeasure_SeesLiveMemory(t *testing.T) {

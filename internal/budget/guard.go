@@ -25,7 +25,7 @@ const (
 const (
 	// interval is the time between two checks. Guard counts checks, not the clock, which goes on while a laptop sleeps.
 	interval = 20 * time.Millisecond
-	// grace is how long a reader may go on after Ctrl-C. A command that tidies up reads files, too.
+	// grace is how long a reader may go on after Ctrl-C.
 	grace = 2 * time.Second
 )
 
@@ -53,8 +53,15 @@ func (b *Budget) watch() (done func()) {
 	}
 }
 
+func running() []*Budget {
+	reading.Lock()
+	defer reading.Unlock()
+	return slices.Clone(reading.budgets)
+}
+
 // Guard runs a command and returns its result. It returns earlier if a reader exceeds the limits of memory or CPU time,
-// or goes on after the context has ended. Go cannot stop that reader, so the caller must end the process then.
+// or goes on after the context has ended. Go cannot stop that reader, so the caller must end the process then. A
+// reader that starts after the end of the context belongs to tidying up, and only the limits apply to it.
 func Guard(ctx context.Context, command func() error) error {
 	ticker := time.NewTicker(interval)
 	defer ticker.Stop()
@@ -64,30 +71,31 @@ func Guard(ctx context.Context, command func() error) error {
 func guard(ctx context.Context, command func() error, ticks <-chan time.Time, measure func() usage) error {
 	result := make(chan error, 1)
 	go func() { result <- command() }()
-	readers := map[*Budget]watched{}
+	readers, ended := map[*Budget]watched{}, ctx.Done()
+	var interrupted []*Budget
 	for {
 		select {
 		case err := <-result:
 			return err
+		case <-ended:
+			interrupted, ended = running(), nil
 		case <-ticks:
 		}
-		running := map[*Budget]watched{}
+		next := map[*Budget]watched{}
 		now := sync.OnceValue(measure)
-		reading.Lock()
-		budgets := slices.Clone(reading.budgets)
-		reading.Unlock()
+		budgets := running()
 		for _, b := range budgets {
 			w, known := readers[b]
 			if !known {
 				w.start = now()
 			}
 			innermost := budgets[len(budgets)-1] // readers call each other
-			if err := w.check(ctx, *innermost.file.Load(), now()); err != nil {
+			if err := w.check(*innermost.file.Load(), now(), slices.Contains(interrupted, b)); err != nil {
 				return err
 			}
-			running[b] = w
+			next[b] = w
 		}
-		readers = running
+		readers = next
 	}
 }
 
@@ -100,14 +108,14 @@ type watched struct {
 
 // check counts an interval, and returns an error if the reader must end. A reader that waits for a pipe or a slow disk
 // uses no CPU time.
-func (w *watched) check(ctx context.Context, file string, now usage) error {
+func (w *watched) check(file string, now usage, interrupted bool) error {
 	w.running += interval
-	if ctx.Err() != nil {
+	if interrupted {
 		w.interrupted += interval
 	}
 	switch {
 	case w.interrupted > grace:
-		return fmt.Errorf("read %s: %w", file, ctx.Err())
+		return fmt.Errorf("read %s: %w", file, context.Canceled)
 	case now.heap-w.start.heap > MaxMemory:
 		return &Error{file, Memory}
 	case now.stack-w.start.stack > maxStack:
