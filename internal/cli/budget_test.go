@@ -79,8 +79,9 @@ func oneFile(file string, limit budget.Limit, content string) recipe {
 func requestRecipes() map[string]recipe {
 	const get = "GET http://web/{{v40}}\n"
 	return map[string]recipe{
-		"doubled variables": oneFile("a.http", budget.Steps, "@v0 = x\n"+chain(40, "@vTHIS = {{vPREVIOUS}}{{vPREVIOUS}}\n")+get),
-		"long variable":     oneFile("a.http", budget.Bytes, "@v40 = "+megabyte+"\n"+get+"\n"+chain(20000, "{{v40}}")),
+		"doubled variables": oneFile("a.http", budget.Steps,
+			"@v0 = x\n"+chain(40, "@vTHIS = {{vPREVIOUS}}{{vPREVIOUS}}\n")+get),
+		"long variable": oneFile("a.http", budget.Bytes, "@v40 = "+megabyte+"\n"+get+"\n"+chain(20000, "{{v40}}")),
 		"includes": {
 			files: fileSet{"a.http": "POST http://web/\n\n" + chain(20000, "< big\n"), "big": megabyte},
 			file:  "a.http", limit: budget.Bytes,
@@ -114,7 +115,8 @@ func composeRecipes() map[string]recipe {
 			chain(40, "  aTHIS: &sTHIS {image: a, depends_on: [aPREVIOUS, bPREVIOUS]}\n  bTHIS: *sTHIS\n")),
 		"base images": oneFile("compose.yaml", budget.Steps, "services:\n  s0: {build: .}\n"+chain(30,
 			"  sTHIS: {build: {additional_contexts: {a: 'service:sPREVIOUS', b: 'service:sPREVIOUS'}}}\n")),
-		"Dockerfile": oneFile("Dockerfile", budget.Bytes, "FROM a\nENV A0=xx\n"+chain(40, "ENV ATHIS=$APREVIOUS$APREVIOUS\n")),
+		"Dockerfile": oneFile("Dockerfile", budget.Bytes,
+			"FROM a\nENV A0=xx\n"+chain(40, "ENV ATHIS=$APREVIOUS$APREVIOUS\n")),
 	}
 }
 

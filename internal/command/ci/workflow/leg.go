@@ -42,8 +42,8 @@ func (b *builder) base(c combination) ci.Job {
 	}
 	group := b.prefix + b.id
 	job := ci.Job{
-		Key: b.budget.Text(group + c.suffix()), ID: b.id, Group: group, Line: b.line(b.id), Matrix: c.values, Needs: b.needs(),
-		FailFast: true, NotHere: b.unknown[b.id], Definition: b.defined, Steps: []string{},
+		Key: b.budget.Text(group + c.suffix()), ID: b.id, Group: group, Line: b.line(b.id), Matrix: c.values,
+		Needs: b.needs(), FailFast: true, NotHere: b.unknown[b.id], Definition: b.defined, Steps: []string{},
 	}
 	leg := &Leg{
 		File: b.File, ID: b.id, Group: group, If: value(b.node, "if"), Matrix: c.values, Github: b.github,
