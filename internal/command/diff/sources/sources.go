@@ -52,7 +52,7 @@ func Target(ctx context.Context, p Place, paths []string) (parity.Facts, error) 
 		l.name = nameIn(relative(p.Root, paths[0]))
 	}
 	var sources []source
-	searched := budget.Watch(relative(p.Root, paths[0]))
+	searched := budget.Watch(cmp.Or(relative(p.Root, cmp.Or(paths...)), p.Name))
 	for _, path := range paths {
 		sources = append(sources, l.sources(path)...)
 	}
