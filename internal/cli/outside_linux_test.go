@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -175,7 +176,7 @@ func TestCommands_TouchNothingOutsideWithoutConsent(t *testing.T) {
 				writeTree(t, top+"/outside", markers)
 				files := map[string]string{
 					project.File: "ports: auto\ncompose: compose.yaml\n", "compose.yaml": plainService, "folder/a": "",
-					"Dockerfile": "FROM scratch\nCOPY . /\n", "own.yaml": "services: {own: {image: a}}", ".git/HEAD": "",
+					"Dockerfile": "FROM scratch\nCOPY . /\n", "own.yaml": "services: {own: {image: a}}",
 				}
 				path := "../outside/" + uses[name].target
 				if round > 0 {
@@ -187,6 +188,7 @@ func TestCommands_TouchNothingOutsideWithoutConsent(t *testing.T) {
 				}
 				writeTree(t, top+"/shop", files)
 				t.Chdir(top + "/shop")
+				require.NoError(t, exec.Command("git", "init", "--quiet").Run())
 				touched := watch(t, top+"/outside")
 				for _, line := range slices.Concat(lines, lines[:1]) { // up can have created what a link needs
 					out := runWithoutTerminal(t, line)

@@ -98,7 +98,10 @@ func TestWants_ListAllBeyondTheFolder(t *testing.T) {
 		},
 		"web is built from HOME/sub": {"link": "->made/../../home", "../home/sub/Dockerfile": "FROM a",
 			"compose.yaml": "services: {web: {build: {context: ./link/sub, dockerfile_inline: FROM a}, volumes: [./made:/m]}}"},
-		"a reads HOME/key ":        {project.File: "apps: {a: {path: ., kind: dockerfile, dockerfile: HOME/key}}"},
+		"a reads HOME/key ": {project.File: "apps: {a: {path: ., kind: dockerfile, dockerfile: HOME/key}}"},
+		"no network policy keeps the apps from Kubernetes and from the databases' own ports": {
+			project.File: "networkPolicies: false",
+		},
 		"the data is kept in HOME": {project.File: "dataDir: ../home"},
 		"the databases and apps listen at 0.0.0.0, where other machines reach them": {project.File: "bind: 0.0.0.0"},
 		"web gets special rights (privileged)" + root: {"compose.yaml": web("privileged: true"),

@@ -27,7 +27,7 @@ func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
 	stack.Reads = append(sqlFiles(stack.Apps), stack.Reads...)
 	return List(Facts{
 		Own: repositoryOf(project.Resolve(c.Root)), Stack: stack, Apps: env.Spec.Apps, Resolve: project.Resolve,
-		Bind: byFile("bind", c.Bind), DataDir: dataDir,
+		Bind: byFile("bind", c.Bind), DataDir: dataDir, NoPolicies: c.WithoutPolicies && !c.ByUser("networkPolicies"),
 		Files: append(slices.Clone(c.Refused), byFile("auditPolicy", c.AuditPolicy)),
 	})
 }

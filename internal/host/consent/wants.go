@@ -27,6 +27,7 @@ const (
 	Data           Kind = "data"
 	Privilege      Kind = "privilege"
 	Address        Kind = "address"
+	NoPolicies     Kind = "no-network-policies"
 	Cluster        Kind = "cluster"
 )
 
@@ -47,6 +48,9 @@ type Want struct {
 	Service string `json:"service,omitempty"`
 }
 
+// WithoutPolicies is the want of networkPolicies: false.
+var WithoutPolicies = Want{Kind: NoPolicies, What: "networkPolicies"}
+
 func (w Want) String() string {
 	who := cmp.Or(w.Service, "the project")
 	if quoted := strconv.Quote(w.What); quoted != `"`+w.What+`"` { // a line end could fake another entry
@@ -59,6 +63,8 @@ func (w Want) String() string {
 		return who + " reads " + w.What
 	case Build:
 		return who + " is built from " + w.What
+	case NoPolicies:
+		return "no network policy keeps the apps from Kubernetes and from the databases' own ports"
 	case Cluster:
 		return who + " reads the settings and Secrets of your cluster " + w.What
 	case Data:
@@ -78,6 +84,8 @@ type Facts struct {
 	Apps []v1alpha1.AppSpec
 	// Bind and DataDir are empty unless a file sets them.
 	Bind, DataDir string
+	// NoPolicies is set if a file turns the network policies off.
+	NoPolicies bool
 	// Files are further ones that it reads.
 	Files []string
 	// Resolve returns a path without links.
@@ -113,6 +121,9 @@ func List(f Facts) (list []Want) {
 	add(Data, "", f.DataDir)
 	if ip := net.ParseIP(f.Bind); ip != nil && !ip.IsLoopback() {
 		list = append(list, Want{Kind: Address, What: f.Bind})
+	}
+	if f.NoPolicies {
+		list = append(list, WithoutPolicies)
 	}
 	list = append(list, Privileges(f.Apps)...)
 	slices.SortFunc(list, func(a, b Want) int { return strings.Compare(a.String(), b.String()) })

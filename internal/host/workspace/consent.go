@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
@@ -109,8 +111,13 @@ func (w *Workspace) held(ctx context.Context) []consent.Want {
 		return held
 	}
 	held = append(held, consent.Want{Kind: consent.Address, What: record.Bind})
-	if live, err := w.environmentAt(ctx, client); err == nil {
-		held = slices.Concat(held, consent.Privileges(live.Spec.Apps), render.InUse(live.Spec.Apps, record.Mounts))
+	live, err := w.environmentAt(ctx, client)
+	if err != nil {
+		return held
 	}
-	return held
+	isOff := func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonPoliciesOff }
+	if slices.ContainsFunc(live.Status.Conditions, isOff) {
+		held = append(held, consent.WithoutPolicies)
+	}
+	return slices.Concat(held, consent.Privileges(live.Spec.Apps), render.InUse(live.Spec.Apps, record.Mounts))
 }
