@@ -89,6 +89,9 @@ var uses = map[string]use{
 	}},
 	"version of a workflow": {"env", map[string]string{".github/workflows/ci.yml": "on: push\njobs: {a: {runs-on: " +
 		"ubuntu-latest, steps: [{uses: actions/setup-node@v4, with: {node-version-file: 'PATH'}}]}}"}},
+	"folder that a recipe finds": {".", map[string]string{
+		"Dockerfile": "FROM node\nCOPY sub/ /\n", "sub": "->PATH",
+	}},
 	"claim": inSettings("", "spec: {apps: [{name: web, image: a, container: {mounts: "+
 		"[{path: /a, claim: ../../../../../outside/bin}]}}]}"),
 }

@@ -68,4 +68,9 @@ func (s *Start) checkMount(ctx context.Context) (string, error) {
 }
 
 // holdVolumes keeps a prune from deleting the volumes of an existing cluster. Its holder can have been stopped.
-func (s *Start) holdVolumes(ctx context.Context) error { return s.cluster.Hold(ctx, s.data.Volume) }
+func (s *Start) holdVolumes(ctx context.Context) error {
+	if err := s.cluster.Hold(ctx, s.data.Volume); err != nil && ctx.Err() == nil {
+		s.Note("WARNING: do not prune volumes until the cluster is created again: %s", err)
+	}
+	return ctx.Err()
+}

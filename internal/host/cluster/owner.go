@@ -63,7 +63,7 @@ func (c *Cluster) OwnOrAbandoned(ctx context.Context, p *project.Config, agree f
 	}
 	folder, gone := m.owner(c.engine.InMachine)
 	if !gone {
-		return nil, problem.New(problem.OtherProject, "the cluster %s belongs to another project: %s", c.Name, folder)
+		return nil, c.ofAnother(o.proven, folder)
 	}
 	if err := agree(folder); err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func (c *Cluster) Orphaned(ctx context.Context) (*Owned, error) {
 		return o, err
 	}
 	if folder, gone := o.proven.owner(c.engine.InMachine); !gone {
-		return nil, problem.New(problem.OtherProject, "the cluster %s belongs to another project: %s", c.Name, folder)
+		return nil, c.ofAnother(o.proven, folder)
 	}
 	o.Abandoned = true
 	return o, nil
@@ -100,6 +100,16 @@ func (c *Cluster) OfUser(ctx context.Context) (*Owned, error) {
 	}
 	o.ofUser = true
 	return o, nil
+}
+
+func (c *Cluster) ofAnother(m Marks, folder string) error {
+	p := problem.New(problem.OtherProject, "the cluster %s belongs to another project: %s", c.Name, folder)
+	token := project.CheckoutToken(m.Checkout)
+	if h, _ := token.Holder(""); h.Unreachable {
+		return p.Do("Choose another name with --name. If the disk of that project is gone for good, delete %s",
+			token.Register())
+	}
+	return p
 }
 
 // inspect reads the nodes and their marks. It refuses a cluster that pawskind has not created.

@@ -50,7 +50,7 @@ func Given(c *project.Config) Grant { return grantOf(c, readAnswer(c).Agreed) }
 func grantOf(c *project.Config, agreed []Want) Grant {
 	g := Grant{
 		own: []string{repositoryOf(project.Resolve(c.Root))}, agreed: slices.Clone(agreed),
-		private: c.Private(), local: project.Resolve(c.Local()),
+		private: c.Private(), local: project.Resolve(c.Local()), config: c,
 	}
 	if c.ByUser("dataDir") || isUsual(c) {
 		g.agreed = append(g.agreed, Want{Kind: Data, What: project.Resolve(c.DataDir)})

@@ -22,6 +22,8 @@ type Grant struct {
 	private []string
 	// local is the folder that has them. A build leaves it out, unless it is the context.
 	local string
+	// config is the project, if the user can be asked for more.
+	config *project.Config
 }
 
 // Path is a path without links that a grant allows. Builds, mounts and new folders take nothing else.
@@ -60,6 +62,18 @@ func (g Grant) Path(kind Kind, path string) (Path, error) {
 	}
 	return Path{}, problem.New(problem.NotConfirmed, "you have not agreed to this: %s", want).
 		Do("Run the command again, and answer its question")
+}
+
+// Need is Path for one that no list of wants could name. It asks for it in the middle of a command.
+func (g Grant) Need(kind Kind, path string) (Path, error) {
+	allowed, err := g.Path(kind, path)
+	if err == nil || g.config == nil || problem.Of(err)[0].Code != problem.NotConfirmed {
+		return allowed, err
+	}
+	if err := Need(g.config, Want{Kind: kind, What: project.Resolve(path)}); err != nil {
+		return Path{}, err
+	}
+	return Given(g.config).Path(kind, path)
 }
 
 // Allows reports whether the user has agreed to a want that is no path.

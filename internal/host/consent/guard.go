@@ -97,7 +97,11 @@ func check(path string) error {
 	}
 	guard.grant = Given(c) // the user can have agreed since
 	grant := guard.grant
-	grant.own = slices.Concat(grant.own, Typed(slices.Concat(harmless, confined.Trusted(), typedPaths(grant))...).own)
+	free := slices.Concat(harmless, confined.Trusted(), typedPaths(grant))
+	if confined.IsOwn(filepath.Join(c.Local(), "file")) { // a link of the user can lead it to another disk
+		free = append(free, c.Local())
+	}
+	grant.own = slices.Concat(grant.own, Typed(free...).own)
 	if _, err = grant.Path(File, path); err == nil {
 		return nil
 	}

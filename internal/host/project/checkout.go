@@ -65,8 +65,8 @@ func (c *Config) keepID() error {
 	_ = readJSON(file, &written) // there is none at first
 	own := c.checkout()
 	if own.ID == "" {
-		if h, _ := CheckoutToken(written.ID).Holder(written.Folder); h.Folder != "" &&
-			SameFolder(filepath.Join(h.Folder, LocalFolder), c.Local()) {
+		h, found := CheckoutToken(written.ID).Holder(written.Folder)
+		if found && !SameFolder(h.Folder, c.Root) && SameFolder(filepath.Join(h.Folder, LocalFolder), c.Local()) {
 			return problem.New(problem.OtherProject, "%s is also the local folder of %s", c.Local(), h.Folder).
 				Do("Remove the link %s, so that this checkout gets its own", c.Local())
 		}

@@ -26,8 +26,13 @@ var generated = []string{".git", ".gradle", ".next", "node_modules", "target"}
 // settings of pawskind are left out, so that a change of them builds nothing.
 func sources(folder string, named []string) ([]string, error) {
 	names, err := listed(folder, named)
+	real, isLinked := project.Resolve(folder), map[string]bool{}
 	return slices.DeleteFunc(names, func(name string) bool {
-		return path.Base(name) == project.File ||
+		parent := filepath.Join(real, path.Dir(name))
+		if _, known := isLinked[parent]; !known { // git still lists the files of a folder that a link has replaced
+			isLinked[parent] = project.Resolve(parent) != parent
+		}
+		return isLinked[parent] || path.Base(name) == project.File ||
 			slices.Contains(strings.Split(path.Dir(name), "/"), project.LocalFolder) // it has the project's passwords
 	}), err
 }

@@ -93,3 +93,16 @@ func TestWithoutIgnored(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []string{"src/a.js", "src/b.md"}, kept)
 }
+
+func TestSources_LeavesOutAFolderThatALinkHasReplaced(t *testing.T) {
+	top := t.TempDir()
+	const script = `mkdir -p shop/conf outside && touch shop/main.go shop/conf/key outside/key && cd shop &&
+		git init -q && git add . && rm -r conf && ln -s ../outside conf`
+	command := exec.Command("sh", "-c", script)
+	command.Dir = top
+	require.NoError(t, command.Run())
+	names, err := sources(filepath.Join(top, "shop"), nil)
+	require.NoError(t, err)
+	require.Contains(t, names, "main.go")
+	require.NotContains(t, names, "conf/key")
+}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
 )
@@ -33,7 +34,7 @@ func TestOtherWays_KeepsTheLanguageOfTheDockerfile(t *testing.T) {
 			for _, file := range test.files {
 				files[file] = map[string]string{node: `{"scripts": {"start": "node ."}}`, python: "app = Flask(__name__)"}[file]
 			}
-			b := &Builder{Root: checkout, Engine: &engine.Engine{Kind: "podman"}}
+			b := &Builder{Root: checkout, Engine: &engine.Engine{Kind: "podman"}, Grant: consent.Typed("/")}
 			o, err := b.own(t.Context(), project.App{Name: "web", Path: folder(t, files)})
 			require.NoError(t, err)
 			_, kind := shownBy(o.app.Path, o.sources, o.hasLanguage)

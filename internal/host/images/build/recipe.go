@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/serve"
@@ -72,6 +73,12 @@ func (b *Builder) recipe(app project.App, kind string) (way, error) {
 
 // addFiles lists the sources, and adds copies of the manifests and the files of recipes.
 func (b *Builder) addFiles(image *images.Image, isManifest func(string) bool, recipes ...string) error {
+	// A recipe can take a folder above the app, such as that of a workspace.
+	folder, err := b.Grant.Need(consent.Build, image.Context)
+	if err != nil {
+		return err
+	}
+	image.Context = folder.String()
 	names, err := sources(image.Context, nil)
 	if err != nil {
 		return fmt.Errorf("list the sources: %w", err)
@@ -97,7 +104,7 @@ func (b *Builder) addFiles(image *images.Image, isManifest func(string) bool, re
 			return err
 		}
 		for _, file := range files {
-			content, err := confined.ReadFile(file)
+			content, err := confined.ReadOwn(file)
 			if err != nil {
 				return err
 			}

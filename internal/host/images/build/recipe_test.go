@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
@@ -22,7 +23,7 @@ func TestRecipe_CopiesManifests(t *testing.T) {
 	root := folder(t, map[string]string{
 		"package.json": `{"scripts": {"start": "node a.js"}}`, "package-lock.json": "{}", "a.js": "", "README.md": "",
 	})
-	b := &Builder{Root: checkout, Project: "shop"}
+	b := &Builder{Root: checkout, Project: "shop", Grant: consent.Typed("/")}
 	w, err := b.recipe(
 		project.App{Name: "web", Path: root, Port: 4000, Env: map[string]string{"A": "it's"}},
 		project.KindNode,
@@ -113,7 +114,7 @@ func TestRecipe_FollowsNoLinks(t *testing.T) {
 	private := filepath.Join(t.TempDir(), ".npmrc")
 	require.NoError(t, os.WriteFile(private, []byte("_authToken=secret"), 0o600))
 	require.NoError(t, os.Symlink(private, filepath.Join(root, ".npmrc")))
-	b := &Builder{Root: checkout, Project: "shop"}
+	b := &Builder{Root: checkout, Project: "shop", Grant: consent.Typed("/")}
 	w, err := b.recipe(project.App{Name: "web", Path: root}, project.KindNode)
 	require.NoError(t, err)
 	require.Contains(t, w.image.Files, ".pawskind-build/manifests/package.json")
