@@ -29,6 +29,9 @@ const (
 	Address        Kind = "address"
 	NoPolicies     Kind = "no-network-policies"
 	Cluster        Kind = "cluster"
+	Port           Kind = "port"
+	Secret         Kind = "secret"
+	Repository     Kind = "repository"
 )
 
 // MountKind returns the kind of access to a mounted folder.
@@ -69,6 +72,12 @@ func (w Want) String() string {
 		return who + " reads the settings and Secrets of your cluster " + w.What
 	case Data:
 		return "the data is kept in " + w.What
+	case Port:
+		return who + " publishes the port " + w.What + ", where other machines reach it"
+	case Secret:
+		return who + " reads your secret " + w.What
+	case Repository:
+		return who + " fetches " + w.What + " with your logins and settings of git"
 	case Privilege:
 		return who + " gets special rights (" + w.What + "), with which it can become root on this machine"
 	}
