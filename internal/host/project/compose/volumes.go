@@ -14,22 +14,6 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 )
 
-// hostFolders belong to the developer's system. A service that mounts them watches the machine, not the application.
-var hostFolders = []string{
-	"/proc", "/sys", "/dev", "/run", "/var/run", "/private/var/run", "/var/lib/docker", "/var/lib/containers",
-}
-
-// isHostFolder reports whether a path is one of hostFolders, is in one or contains one. Disks and memory that are
-// mounted there hold ordinary files.
-func isHostFolder(path string) bool {
-	ordinary := slices.ContainsFunc([]string{"/run/media", "/run/desktop/mnt", "/dev/shm"}, func(folder string) bool {
-		return project.Within(folder, path)
-	})
-	return !ordinary && slices.ContainsFunc(hostFolders, func(folder string) bool {
-		return project.Within(folder, path) || project.Within(path, folder)
-	})
-}
-
 // volumes returns the volumes and mounts of a service. Files outside of the project are among its files, because only
 // folders can be mounted into the nodes.
 func (r *reader) volumes(s types.ServiceConfig, visited ...string) []project.Volume {
@@ -88,7 +72,7 @@ func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at pl
 		r.note(at, "%s runs without %s: programs in the cluster cannot control this machine%s", service, v.Source,
 			routesByLabel(r.project.Services[service].Image))
 		return false
-	case !project.Within(r.real, source) && (isHostFolder(v.Source) || isHostFolder(source)):
+	case !project.Within(r.real, source) && (project.IsHostFolder(v.Source) || project.IsHostFolder(source)):
 		r.note(at, "%s runs without %s of this machine", service, v.Source)
 		return false
 	case err == nil && !info.IsDir() && !project.Within(r.real, source), err != nil && isTimeZone(v.Source):
