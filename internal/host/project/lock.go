@@ -1,6 +1,7 @@
 package project
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -9,11 +10,15 @@ import (
 	"syscall"
 
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/git"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // Prepare creates the folder of local files, with the checkout's ID. Only the user can read it, and git ignores it.
 func (c *Config) Prepare() error {
+	if err := CheckLocal(c.Root); err != nil {
+		return err
+	}
 	if err := confined.MkdirAll(c.Local(), 0o700); err != nil {
 		return problem.New(problem.FileFailed, "cannot create %s", c.Local()).Because(err)
 	}
@@ -24,6 +29,24 @@ func (c *Config) Prepare() error {
 		}
 	}
 	return c.keepID()
+}
+
+// CheckLocal refuses a repository that has a link in the local folder of a project, or a submodule, which can have
+// links. They would lead pawskind to other files of the user.
+func CheckLocal(root string) error {
+	const path = ":(icase)" + LocalFolder // some file systems ignore the case
+	command := git.Command(context.Background(), root, "ls-files", "--stage", "-z", "--", path)
+	command.Env = append(command.Env, "GIT_LITERAL_PATHSPECS=0")
+	out, _ := command.Output() // it need not be a repository
+	for entry := range strings.SplitSeq(string(out), "\x00") {
+		mode, _, _ := strings.Cut(entry, " ")
+		if kind := map[string]string{"120000": "link", "160000": "submodule"}[mode]; kind != "" {
+			_, name, _ := strings.Cut(entry, "\t")
+			return problem.New(problem.DataForeign, "the repository has the %s %s among pawskind's own files", kind, name).
+				Do("Remove it: git rm %s", Relative(filepath.Join(root, name)))
+		}
+	}
+	return nil
 }
 
 // Lock blocks other commands that change the project until unlock is called or the process ends.
