@@ -33,6 +33,9 @@ func (h Hook) Install(ctx context.Context, folder string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if err := checkOwn(ctx, folder, file); err != nil {
+		return "", err
+	}
 	program, err := os.Executable()
 	if err != nil {
 		return "", fmt.Errorf("find this program: %w", err)
@@ -78,6 +81,21 @@ func (h Hook) find(ctx context.Context, folder string) (file string, present boo
 		return "", false, problem.New(problem.HookForeign, "%s is a hook of another program", project.Relative(file))
 	}
 	return file, present, nil
+}
+
+// checkOwn refuses a hook outside of the repository and its git folder. Other repositories would run it, too.
+func checkOwn(ctx context.Context, folder, file string) error {
+	own, err := runGit(ctx, folder, "rev-parse", "--path-format=absolute", "--show-toplevel", "--git-common-dir")
+	if err != nil {
+		return err
+	}
+	for path := range strings.SplitSeq(own, "\n") {
+		if project.Within(project.Resolve(path), project.Resolve(file)) {
+			return nil
+		}
+	}
+	return problem.New(problem.HookForeign, "git takes its hooks from %s, which other repositories can use too",
+		filepath.Dir(project.Resolve(file))).Do("Give this repository its own: git config core.hooksPath .git/hooks")
 }
 
 func write(file, content string) error {
