@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/cache"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -93,7 +93,7 @@ func (a *attempt) execute(ctx context.Context) (result ci.JobResult) {
 		ctx, timeout, &Stopped{ci.Cancelled, fmt.Sprintf("it took longer than %s", timeout)},
 	)
 	defer cancel()
-	file, err := os.Create(filepath.Join(a.Folder.Folder, a.log))
+	file, err := confined.Create(filepath.Join(a.Folder.Folder, a.log))
 	if err != nil {
 		return a.complete(ctx, failure(problem.New(problem.FileFailed, "cannot write the log of %s", a.job.Key).Because(err)))
 	}
