@@ -21,13 +21,12 @@ func FuzzStatements(f *testing.F) {
 		}
 		s := scratch{login: login{user, password, database}}
 		var got []string
-		for _, statement := range s.statements(true, true) {
+		for _, statement := range s.statements() {
 			got = append(got, tokens(t, statement.sql))
 		}
 		name, owner := "<"+database+">", "<"+user+">"
 		require.Equal(t, []string{
-			"DROP DATABASE " + name + " WITH (FORCE)",
-			"ALTER ROLE " + owner + " LOGIN CREATEDB NOSUPERUSER PASSWORD {" + password + "}",
+			"CREATE ROLE " + owner + " LOGIN CREATEDB NOSUPERUSER PASSWORD {" + password + "}",
 			"COMMENT ON ROLE " + owner + " IS {" + scratchComment + "}",
 			"CREATE DATABASE " + name + " OWNER " + owner,
 			"COMMENT ON DATABASE " + name + " IS {" + scratchComment + "}",

@@ -12,12 +12,11 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgtype"
 )
 
 const portPostgres = 5432
 
-// scratchComment is the comment on roles and databases that pawskind has created and may drop.
+// scratchComment is the comment on roles and databases that pawskind has created for a job.
 const scratchComment = "scratch of pawskind ci"
 
 // login is what a client of PostgreSQL connects with.
@@ -100,34 +99,31 @@ type scratch struct {
 	ownRole bool
 }
 
-// leftOver asks whether a role ($1) and a database ($2) are left over from a killed run. The answer is NULL if the name
-// is free.
-const leftOver = `SELECT
-	(SELECT shobj_description(oid, 'pg_authid') IS NOT DISTINCT FROM $3 FROM pg_roles WHERE rolname = $1),
-	(SELECT shobj_description(oid, 'pg_database') IS NOT DISTINCT FROM $3 FROM pg_database WHERE datname = $2)`
+// freeNames asks whether a role ($1) and a database ($2) are free. An advisory lock of the connection reserves each
+// name for this job.
+const freeNames = `SELECT
+	pg_try_advisory_lock(hashtext($3), hashtext('role ' || $1::text))
+		AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = $1::text::name),
+	pg_try_advisory_lock(hashtext($3), hashtext('database ' || $2::text))
+		AND NOT EXISTS (SELECT FROM pg_database WHERE datname = $2::text::name)`
 
-// make creates the role and the database with the workflow's names if they are free, so that
-// direct connections to the environment work, too. Otherwise it chooses other names. An advisory
-// lock of the connection reserves the names for this job.
+// make creates the role and the database with the workflow's names if they are free, so that direct connections to the
+// environment work, too. Otherwise it chooses other names. It replaces nothing that a killed run has left: an app can
+// have begun to use that.
 func (s *scratch) make(ctx context.Context, admin *pgx.Conn) error {
-	var reserved bool
-	const lock = "SELECT pg_try_advisory_lock(hashtext($1), hashtext($2))"
-	if err := admin.QueryRow(ctx, lock, scratchComment, s.user+"/"+s.database).Scan(&reserved); err != nil {
-		return fmt.Errorf("reserve the names: %w", err)
-	}
-	var role, database pgtype.Bool
-	if err := admin.QueryRow(ctx, leftOver, s.user, s.database, scratchComment).Scan(&role, &database); err != nil {
-		return fmt.Errorf("find %s and %s: %w", s.user, s.database, err)
+	var role, database bool
+	if err := admin.QueryRow(ctx, freeNames, s.user, s.database, scratchComment).Scan(&role, &database); err != nil {
+		return fmt.Errorf("reserve %s and %s: %w", s.user, s.database, err)
 	}
 	suffix := fmt.Sprintf("%d_%d", os.Getpid(), time.Now().UnixNano())
-	if !reserved || role.Valid && !role.Bool {
+	if !role {
 		s.user = "ci_" + suffix
 	}
-	if !reserved || database.Valid && !database.Bool {
+	if !database {
 		s.database = "ci_" + suffix
 	}
 	s.password = cmp.Or(s.password, suffix) // the image can allow access without a password, the environment cannot
-	for _, statement := range s.statements(reserved && role.Bool, reserved && database.Bool) {
+	for _, statement := range s.statements() {
 		if _, err := admin.Exec(ctx, statement.sql); err != nil {
 			return fmt.Errorf("%s...: %w", statement.what, err) // the rest can contain the password
 		}
@@ -142,23 +138,15 @@ type statement struct{ what, sql string }
 // makeRole describes the statement after which the role belongs to the job.
 const makeRole = "making the role"
 
-// statements returns the SQL that creates the role and the database and replaces left-over ones.
-func (s *scratch) statements(oldRole, oldDatabase bool) []statement {
+// statements returns the SQL that creates the role and the database.
+func (s *scratch) statements() []statement {
 	user, name := pgx.Identifier{s.user}.Sanitize(), pgx.Identifier{s.database}.Sanitize()
-	var list []statement
-	if oldDatabase {
-		list = append(list, statement{"dropping the database", "DROP DATABASE " + name + " WITH (FORCE)"})
+	return []statement{
+		{makeRole, "CREATE ROLE " + user + " LOGIN CREATEDB NOSUPERUSER PASSWORD " + quoteLiteral(s.password)},
+		{"marking the role", "COMMENT ON ROLE " + user + " IS " + quoteLiteral(scratchComment)},
+		{"making the database", "CREATE DATABASE " + name + " OWNER " + user},
+		{"marking the database", "COMMENT ON DATABASE " + name + " IS " + quoteLiteral(scratchComment)},
 	}
-	verb := "CREATE"
-	if oldRole {
-		verb = "ALTER"
-	}
-	return append(list,
-		statement{makeRole, verb + " ROLE " + user + " LOGIN CREATEDB NOSUPERUSER PASSWORD " + quoteLiteral(s.password)},
-		statement{"marking the role", "COMMENT ON ROLE " + user + " IS " + quoteLiteral(scratchComment)},
-		statement{"making the database", "CREATE DATABASE " + name + " OWNER " + user},
-		statement{"marking the database", "COMMENT ON DATABASE " + name + " IS " + quoteLiteral(scratchComment)},
-	)
 }
 
 // quoteLiteral quotes a text for statements without parameters. Backslashes need no escaping with

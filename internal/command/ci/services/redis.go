@@ -5,7 +5,9 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -13,12 +15,8 @@ import (
 
 const portRedis = 6379
 
-// Keys in database 0: the lease of each database, and the set of databases that contain only data
-// of jobs.
-const (
-	keyLease   = "pawskind:ci:db:"
-	keyScratch = "pawskind:ci:scratch"
-)
+// keyLease is the key in database 0 that reserves a database for a job.
+const keyLease = "pawskind:ci:db:"
 
 // leaseTime is longer than any job runs. If a run is killed, its lease expires.
 const leaseTime = 7 * time.Hour
@@ -48,7 +46,7 @@ func (s *service) redis(ctx context.Context, env Environment) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	// If it fails, the database is reusable when the lease expires.
+	// If it fails, later jobs take another database.
 	s.undo.addWithContext(func(ctx context.Context) { _ = space.release(ctx) })
 	if err := space.make(ctx, admin); err != nil {
 		return "", err
@@ -67,9 +65,10 @@ func redisClient(env Environment, database int) *redis.Client {
 	})
 }
 
-// reserveKeyspace reserves a database that is empty or has only data of earlier jobs.
+// reserveKeyspace reserves a database that has no keys and no clients. It begins with the last one, because apps begin
+// with the first. Keys that a killed run has left stay: an app can have added its own since.
 func reserveKeyspace(ctx context.Context, env Environment, admin *redis.Client) (*keyspace, error) {
-	for n := 1; n < databases; n++ {
+	for n := databases - 1; n > 0; n-- {
 		k := &keyspace{env: env, number: n, user: fmt.Sprintf("pawskind-ci-%d", n), password: rand.Text()}
 		taken, err := admin.SetNX(ctx, k.lease(), k.password[:8], leaseTime).Result()
 		if err != nil {
@@ -78,8 +77,8 @@ func reserveKeyspace(ctx context.Context, env Environment, admin *redis.Client) 
 		if !taken {
 			continue
 		}
-		reusable, err := k.isReusable(ctx, admin)
-		if reusable {
+		free, err := k.isFree(ctx, admin)
+		if free {
 			return k, nil
 		}
 		// It can contain keys of another application.
@@ -87,19 +86,45 @@ func reserveKeyspace(ctx context.Context, env Environment, admin *redis.Client) 
 			return nil, err
 		}
 	}
-	return nil, errors.New("all of its databases are in use")
+	return nil, errors.New("all of its databases have keys or clients; a killed run can have left keys in the last ones")
 }
 
 func (k *keyspace) lease() string { return keyLease + strconv.Itoa(k.number) }
 
-// isReusable reports whether the database is empty or has only data of earlier jobs.
-func (k *keyspace) isReusable(ctx context.Context, admin *redis.Client) (bool, error) {
-	left, err := admin.SIsMember(ctx, keyScratch, k.number).Result()
-	if err != nil || left {
-		return left, err
-	}
+// isFree reports whether the database exists, and has no keys and no clients.
+func (k *keyspace) isFree(ctx context.Context, admin *redis.Client) (bool, error) {
 	size, err := k.inDatabase(ctx, "DBSIZE")
-	return size == int64(0), err
+	if redis.HasErrorPrefix(err, "DB index is out of range") {
+		return false, nil
+	}
+	if err != nil || size != int64(0) {
+		return false, err
+	}
+	used, err := k.hasOtherClients(ctx, admin)
+	return !used && err == nil, err
+}
+
+// hasOtherClients reports whether a client other than the job has selected the database. The environment's user cannot
+// list clients, so a temporary one does.
+func (k *keyspace) hasOtherClients(ctx context.Context, admin *redis.Client) (bool, error) {
+	env := k.env
+	env.RedisUser, env.RedisPassword = k.user+"-clients", rand.Text()
+	defer admin.ACLDelUser(context.WithoutCancel(ctx), env.RedisUser)
+	rules := []string{"reset", "on", ">" + env.RedisPassword, "+client|list"}
+	if err := admin.ACLSetUser(ctx, env.RedisUser, rules...).Err(); err != nil {
+		return false, err
+	}
+	client := redisClient(env, 0)
+	defer func() { _ = client.Close() }()
+	list, err := client.ClientList(ctx).Result()
+	for line := range strings.Lines(list) {
+		fields := strings.Fields(line)
+		own := slices.Contains(fields, "user="+k.user) || slices.Contains(fields, "user="+k.env.RedisUser)
+		if !own && slices.Contains(fields, "db="+strconv.Itoa(k.number)) {
+			return true, nil
+		}
+	}
+	return false, err
 }
 
 // inDatabase runs one command in the database as the environment's user.
@@ -120,31 +145,30 @@ func (k *keyspace) rules() []string {
 	}
 }
 
-// make empties the database and creates its user.
+// make creates the user of the database.
 func (k *keyspace) make(ctx context.Context, admin *redis.Client) error {
-	if err := admin.SAdd(ctx, keyScratch, k.number).Err(); err != nil {
-		return err
-	}
-	if _, err := k.inDatabase(ctx, "FLUSHDB"); err != nil {
-		return err
-	}
 	return admin.ACLSetUser(ctx, k.user, k.rules()...).Err()
 }
 
-// release deletes the user, which closes its connections, and empties the database.
+// release deletes the user, which closes its connections, and empties the database unless an app has begun to use it.
 func (k *keyspace) release(ctx context.Context) error {
 	if err := k.env.Identify(ctx); err != nil { // another program may have taken the port during the job
 		return err
 	}
 	admin := redisClient(k.env, 0)
 	defer func() { _ = admin.Close() }()
+	return k.empty(ctx, admin)
+}
+
+func (k *keyspace) empty(ctx context.Context, admin *redis.Client) error {
 	if err := admin.ACLDelUser(ctx, k.user).Err(); err != nil {
 		return err
 	}
-	if _, err := k.inDatabase(ctx, "FLUSHDB"); err != nil {
-		return err
+	used, err := k.hasOtherClients(ctx, admin)
+	if err == nil && !used {
+		_, err = k.inDatabase(ctx, "FLUSHDB")
 	}
-	if err := admin.SRem(ctx, keyScratch, k.number).Err(); err != nil {
+	if err != nil {
 		return err
 	}
 	return admin.Del(ctx, k.lease()).Err()

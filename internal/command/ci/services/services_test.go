@@ -219,7 +219,7 @@ func TestRedis_DoesNotEmptyADatabaseOfUnknownContent(t *testing.T) {
 	var server undoStack
 	commands := make(chan string, 100)
 	port, err := forward(loopback, 0, func(_ context.Context, client net.Conn) {
-		answers := map[string]string{"ping": "+PONG", "select": "+OK", "set": "+OK", "sismember": ":0", "del": ":1"}
+		answers := map[string]string{"ping": "+PONG", "select": "+OK", "set": "+OK", "del": ":1"}
 		for in := bufio.NewReader(client); ; {
 			command, err := decode(in)
 			if err != nil {
@@ -240,7 +240,7 @@ func TestRedis_DoesNotEmptyADatabaseOfUnknownContent(t *testing.T) {
 	for last = range commands {
 		require.NotEqual(t, "FLUSHDB", last)
 	}
-	require.Equal(t, "del "+keyLease+"1", last)
+	require.Equal(t, "del "+keyLease+"15", last)
 }
 
 // FuzzDecode checks that encoded commands are decoded unchanged, and that invalid input gives an
