@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/constant"
 	"go/types"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -23,17 +24,17 @@ const module = "github.com/paws360/pawskind/"
 var fileFunctions = strings.Fields(`Chmod Chown Create CreateTemp Link Mkdir MkdirAll MkdirTemp Open OpenFile ReadFile
 	Remove RemoveAll Rename Symlink Truncate WriteFile`)
 
-// unconfined are the folders below internal that may use them.
+// unconfined are the folders and files below internal that may use them.
 var unconfined = strings.Fields(
 	"host/confined " +
 		// They run in the cluster.
 		`agent member operator stack toolbox ` +
 		// They use only files of this machine and of pawskind itself.
 		`command/doctor/platform command/lifecycle/clock host/engine host/images/bake
-		host/images/nodeimage host/noregistry host/preflight host/release ` +
-		// They run the repository's own commands on this machine, because the user has asked for that.
-		`command/ci/cache command/ci/runner command/ci/schedule command/ci/services command/ci/toolchain
-		command/ci/toolkit command/ci/tree`)
+		host/images/nodeimage host/noregistry host/preflight host/release command/ci/toolchain
+		command/ci/runner/orphans_linux.go ` +
+		// They serve the jobs that run on this machine with the user's rights.
+		`command/ci/runner/host.go command/ci/tree/host.go`)
 
 func checkConfinement(pass *analysis.Pass) (any, error) {
 	folder, internal := strings.CutPrefix(pass.Pkg.Path(), module+"internal/")
@@ -41,16 +42,18 @@ func checkConfinement(pass *analysis.Pass) (any, error) {
 		strings.HasSuffix(folder, "test") {
 		return nil, nil
 	}
-	free := slices.ContainsFunc(unconfined, func(name string) bool {
-		return strings.HasPrefix(folder+"/", name+"/")
-	})
 	for _, file := range pass.Files {
-		if strings.HasSuffix(pass.Fset.File(file.Pos()).Name(), "_test.go") {
+		path := folder + "/" + filepath.Base(pass.Fset.File(file.Pos()).Name())
+		if strings.HasSuffix(path, "_test.go") {
 			continue
 		}
+		free := slices.ContainsFunc(unconfined, func(name string) bool { return strings.HasPrefix(path+"/", name+"/") })
 		for node := range ast.Preorder(file) {
 			if name := functionOf(pass, node, "os"); !free && slices.Contains(fileFunctions, name) {
 				pass.Reportf(node.Pos(), "os.%s follows the links of a repository: use package confined", name)
+			}
+			if !free && functionOf(pass, node, module+"internal/command/ci/tree") == "Host" {
+				pass.Reportf(node.Pos(), "tree.Host reaches every file of the user: use tree.Open")
 			}
 			if call, isCall := node.(*ast.CallExpr); isCall && folder != "host/git" && startsGit(pass, call) {
 				pass.Reportf(node.Pos(), "git would run the programs of a repository: use git.Command")

@@ -201,6 +201,10 @@ func runWorkflow(ctx context.Context, a *App, p *pipeline.Pipeline, o CIOptions)
 	if err != nil {
 		return err
 	}
+	o.Access = ciAccess(ctx, a)
+	if o.DryRun {
+		defer noteWants(a, o, plan)
+	}
 	if o.Trigger.Listing {
 		if plan, err = schedule.Selected(plan, o.Selection); err != nil {
 			return err
@@ -212,9 +216,15 @@ func runWorkflow(ctx context.Context, a *App, p *pipeline.Pipeline, o CIOptions)
 	if o.Secrets, err = secrets.Read(a.Config.SecretsFile()); err != nil {
 		return err
 	}
+	if err := askForWorkflow(ctx, a, o, plan); err != nil {
+		return err
+	}
+	defer askForMissed(ctx, a, o.Access)
 	abort, done := secondInterrupt(ctx)
 	defer done()
-	o.Abort, o.Services, o.Servers = abort, ciServices(a.Workspace, o.ServicesFrom), databaseSettings(a.Config)
+	provider := ciServices(a.Workspace, o.ServicesFrom)
+	provider.Access = o.Access
+	o.Abort, o.Services, o.Servers = abort, provider, databaseSettings(a.Config)
 	if a.Format == JSON {
 		result, err := p.Run(ctx, o.Options, plan, view.JSON(a.Out))
 		return ciVerdict(ctx, result, err)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/githook"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
@@ -82,14 +83,18 @@ type CIRun struct {
 // runStore returns the store of the project's runs. Without a pawskind.yaml, the root of the
 // repository is the project.
 func runStore(config *project.Config) (*artifacts.Store, error) {
-	local := config.Local()
+	root := config.Root
 	if config.File == "" {
 		if repo, err := githook.Repository(context.Background(), config.Root); err == nil {
-			local = filepath.Join(repo, project.LocalFolder)
+			root = repo
+			confined.Add(root)
 		}
 	}
+	if err := project.CheckLocal(root); err != nil {
+		return nil, err
+	}
 	retention, err := artifacts.Retention(os.Getenv(artifacts.RetentionVariable))
-	return artifacts.Open(local, retention), err
+	return artifacts.Open(filepath.Join(root, project.LocalFolder), retention), err
 }
 
 // storedRuns returns the project's runs, the newest first, and their store.
@@ -192,10 +197,14 @@ func (a *App) CIArtifactsGet(id string, names []string, folder string) error {
 		return err
 	}
 	id = run.ID
+	if _, err := os.Readlink("artifacts-" + id); err == nil && folder == "" {
+		return problem.New(problem.FileFailed, "artifacts-%s is a link, which a cloned repository could misuse", id).
+			Do("Remove it, or name a folder with --to")
+	}
 	if folder, err = filepath.Abs(cmp.Or(folder, "artifacts-"+id)); err != nil {
 		return problem.New(problem.Usage, "%s", err)
 	}
-	got, err := store.Get(id, names, folder)
+	got, err := store.Get(id, names, folder, a.ConfirmLoss)
 	if err != nil {
 		return err
 	}

@@ -94,11 +94,11 @@ func TestListAndGet(t *testing.T) {
 	require.Greater(t, list[1].Bytes, int64(len("jar<testsuites/>")))
 
 	to := t.TempDir()
-	names, err := s.Get("1", nil, to)
+	names, err := s.Get("1", nil, to, nil)
 	require.NoError(t, err)
 	require.Equal(t, []string{"app", "junit"}, names)
-	for range 2 { // the second call overwrites the files
-		_, err = s.Get("1", []string{"app"}, to)
+	for range 2 { // the second call finds the same files, and asks nothing
+		_, err = s.Get("1", []string{"app"}, to, nil)
 		require.NoError(t, err)
 	}
 	content, err := os.ReadFile(filepath.Join(to, "app/lib/latest"))
@@ -108,11 +108,11 @@ func TestListAndGet(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, os.FileMode(0o755), info.Mode().Perm())
 
-	_, err = s.Get("7", nil, to)
+	_, err = s.Get("7", nil, to, nil)
 	require.EqualError(t, err, "[CI] ERR_CI_020: there is no run 7 | See pawskind ci artifacts list")
-	_, err = s.Get("../1", nil, to)
+	_, err = s.Get("../1", nil, to, nil)
 	require.ErrorContains(t, err, "ERR_CI_020")
-	_, err = s.Get("1", []string{"war"}, to)
+	_, err = s.Get("1", []string{"war"}, to, nil)
 	require.EqualError(t, err, `[CI] ERR_CI_021: run 1 has no artifact "war" | It has: app, junit`)
 	_, err = s.Clean("7")
 	require.ErrorContains(t, err, "ERR_CI_020")

@@ -10,7 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"sync"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // Cache is the cache of a repository, opened for one run.
@@ -37,7 +37,7 @@ type Cache struct {
 func Open(ctx context.Context, root, folder string, facts Facts) (*Cache, error) {
 	c := &Cache{store: store{folder, newHasher(filepath.Join(folder, "files.json"), time.Now)}, root: root, facts: facts}
 	for _, name := range []string{"entries", "latest", "new"} {
-		if err := os.MkdirAll(filepath.Join(folder, name), 0o700); err != nil {
+		if err := confined.MkdirAll(filepath.Join(folder, name), 0o700); err != nil {
 			return nil, fmt.Errorf("open the cache in %s: %w", folder, err)
 		}
 	}
@@ -76,7 +76,7 @@ func (c *Cache) Close() error {
 
 // pepper returns the secret key of this cache and creates it if there is none.
 func pepper(file string) ([]byte, error) {
-	content, err := os.ReadFile(file)
+	content, err := confined.ReadFile(file)
 	if err == nil && len(content) == 32 {
 		return content, nil
 	}
@@ -88,7 +88,7 @@ func pepper(file string) ([]byte, error) {
 	if err := tree.Replace(file, content, 0o600); err != nil {
 		return nil, err
 	}
-	return os.ReadFile(file) // another process may have replaced it
+	return confined.ReadFile(file) // another process may have replaced it
 }
 
 // Leg returns the cache entry for a leg with the given results of its needs.

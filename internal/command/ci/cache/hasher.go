@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // stamp is the metadata of a file that changes whenever its content changes.
@@ -56,7 +57,7 @@ type known struct {
 // unreadable file.
 func newHasher(file string, now func() time.Time) *hasher {
 	h := &hasher{file: file, now: now, known: map[string]known{}}
-	if content, err := os.ReadFile(file); err == nil && json.Unmarshal(content, &h.known) != nil {
+	if content, err := confined.ReadFile(file); err == nil && json.Unmarshal(content, &h.known) != nil {
 		h.known = map[string]known{}
 	}
 	h.loaded = maps.Clone(h.known)
@@ -111,7 +112,7 @@ func (h *hasher) sum(name string, s stamp, stable bool) (string, error) {
 }
 
 func fileSum(name string) (string, error) {
-	file, err := os.Open(name)
+	file, err := confined.Open(name)
 	if err != nil {
 		return "", err
 	}

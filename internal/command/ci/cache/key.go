@@ -13,6 +13,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 )
 
 // Facts are the inputs of a leg's result besides the leg itself, the repository and this machine.
@@ -128,5 +129,5 @@ func (f Facts) images(job ci.Job) []string {
 	for _, found := range usedImages.FindAllStringSubmatch(job.Definition, -1) {
 		names = append(names, found[1])
 	}
-	return names
+	return slices.DeleteFunc(names, func(name string) bool { return containers.CheckImage(name) != nil })
 }

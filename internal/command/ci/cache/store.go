@@ -3,6 +3,7 @@ package cache
 import (
 	"crypto/rand"
 	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // format is the version of the entries' layout. Entries of other versions are ignored.
@@ -83,11 +85,11 @@ func artifactFiles(run *artifacts.Run, names []string) (files []string, err erro
 
 // put stores an entry with the log and artifacts from the run's folder.
 func (s *store) put(key string, result ci.JobResult, run *artifacts.Run) error {
-	made, err := os.MkdirTemp(filepath.Join(s.folder, "new"), "entry-")
+	made, err := confined.MkdirTemp(filepath.Join(s.folder, "new"), "entry-")
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(made) }()
+	defer func() { _ = confined.RemoveAll(made) }()
 	names, err := artifactFiles(run, result.Artifacts)
 	if err != nil {
 		return err
@@ -103,17 +105,17 @@ func (s *store) put(key string, result ci.JobResult, run *artifacts.Run) error {
 	}
 	body, _ := json.Marshal(e) // entries have only texts, numbers and times
 	content, _ := json.Marshal(envelope{digest(format, key, string(body)), body})
-	if err := os.WriteFile(filepath.Join(made, "entry.json"), content, 0o600); err != nil {
+	if err := confined.WriteFile(filepath.Join(made, "entry.json"), content, 0o600); err != nil {
 		return err
 	}
 	s.discard(key)
-	return os.Rename(made, s.entryFolder(key))
+	return confined.Rename(made, s.entryFolder(key))
 }
 
 // restore links the log and artifacts of an entry into the run's folder and returns its result. If
 // the entry is damaged, restore removes it together with the files that were linked.
 func (s *store) restore(key string, run *artifacts.Run, log string) (ci.JobResult, bool) {
-	content, err := os.ReadFile(filepath.Join(s.entryFolder(key), "entry.json"))
+	content, err := confined.ReadFile(filepath.Join(s.entryFolder(key), "entry.json"))
 	if key == "" || err != nil {
 		return ci.JobResult{}, false
 	}
@@ -139,7 +141,7 @@ func (s *store) restoreFiles(e entry, folder string, run *artifacts.Run) (intact
 		}
 		defer func() {
 			if !intact {
-				_ = os.Remove(to)
+				_ = confined.Remove(to)
 			}
 		}()
 		if sum, err := s.hasher.artifact(to); err != nil || sum != want {
@@ -153,23 +155,23 @@ func (s *store) restoreFiles(e entry, folder string, run *artifacts.Run) (intact
 // unchanged. It copies symbolic links, and files if the file system has no hard links.
 func link(from, to string) error {
 	info, err := os.Lstat(from)
-	if err = errors.Join(err, os.MkdirAll(filepath.Dir(to), 0o755)); err != nil {
+	if err = errors.Join(err, confined.MkdirAll(filepath.Dir(to), 0o755)); err != nil {
 		return err
 	}
 	if !info.Mode().IsRegular() {
 		return tree.Copy(from, to)
 	}
-	if os.Link(from, to) == nil {
+	if tree.Link(from, to) == nil {
 		return nil
 	}
-	return errors.Join(tree.Copy(from, to), os.Chmod(to, info.Mode().Perm()))
+	return errors.Join(tree.Copy(from, to), confined.Chmod(to, info.Mode().Perm()))
 }
 
 // discard removes an entry atomically, so that no reader sees half of it.
 func (s *store) discard(key string) {
 	trash := filepath.Join(s.folder, "new", "old-"+rand.Text())
-	_ = os.Rename(s.entryFolder(key), trash) // fails if there is no entry
-	_ = os.RemoveAll(trash)
+	_ = confined.Rename(s.entryFolder(key), trash) // fails if there is no entry
+	_ = confined.RemoveAll(trash)
 }
 
 // pointer returns the file that has the key of the leg's newest entry.
@@ -179,9 +181,9 @@ func (s *store) pointer(file, leg string) string {
 
 // keyIn returns the key in a pointer, or "".
 func keyIn(pointer string) string {
-	content, err := os.ReadFile(pointer)
-	if err != nil || len(content) != 2*sha256.Size {
-		return ""
+	content, err := confined.ReadFile(pointer)
+	if sum, invalid := hex.DecodeString(string(content)); err != nil || invalid != nil || len(sum) != sha256.Size {
+		return "" // a repository can bring the file, and the key becomes a path
 	}
 	return string(content)
 }
@@ -196,13 +198,13 @@ func (s *store) prune(age time.Duration, bytes int64) {
 	}
 	for _, info := range s.newestFirst("new") {
 		if time.Since(info.ModTime()) > 24*time.Hour {
-			_ = os.RemoveAll(filepath.Join(s.folder, "new", info.Name()))
+			_ = confined.RemoveAll(filepath.Join(s.folder, "new", info.Name()))
 		}
 	}
 	for _, info := range s.newestFirst("latest") {
 		pointer := filepath.Join(s.folder, "latest", info.Name())
 		if _, err := os.Stat(s.entryFolder(keyIn(pointer))); errors.Is(err, fs.ErrNotExist) {
-			_ = os.Remove(pointer)
+			_ = confined.Remove(pointer)
 		}
 	}
 }

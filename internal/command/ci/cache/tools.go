@@ -8,9 +8,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // versionCommands print the versions of the tools that every job depends on. The files alone are not enough: a shim
@@ -52,11 +56,19 @@ func findTools(ctx context.Context, facts Facts, folder string, h *hasher) *tool
 	versions := make([]string, len(versionCommands))
 	var group sync.WaitGroup
 	for i, command := range versionCommands {
-		group.Go(func() { versions[i] = t.queryVersion(ctx, folder, command, facts.Search) })
+		if facts.usesHost() { // a version manager lets the folder choose the program
+			group.Go(func() { versions[i] = t.queryVersion(ctx, folder, command, facts.Search) })
+		}
 	}
 	group.Wait()
 	t.common = digest(machine(h), digest(versions...), digest(facts.Installed...), digest(system...))
 	return t
+}
+
+// usesHost reports whether a job of the plan can run on this machine, outside of a container.
+func (f Facts) usesHost() bool {
+	onHost := func(job ci.Job) bool { return job.Container == "" }
+	return f.Runner != "container" && (f.Plan == nil || len(f.Plan.Jobs) == 0 || slices.ContainsFunc(f.Plan.Jobs, onHost))
 }
 
 func (t *tools) queryVersion(ctx context.Context, folder, line, search string) string {
@@ -99,7 +111,7 @@ func fileFacts(info fs.FileInfo) string {
 // machine describes the operating system and this program. The program counts by its content,
 // because a rebuild without changes gives the file a new time.
 func machine(h *hasher) string {
-	release, _ := os.ReadFile("/etc/os-release") // does not exist on macOS
+	release, _ := confined.ReadFile("/etc/os-release") // does not exist on macOS
 	facts := strings.TrimSpace(string(release))
 	if info, err := os.Stat(self()); err == nil {
 		if sum, err := h.content(self(), stampOf(info)); err == nil {

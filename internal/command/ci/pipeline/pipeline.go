@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
 	"github.com/paws360/pawskind/internal/host/confined"
@@ -47,6 +48,8 @@ type Options struct {
 	// Servers describes the configuration of the environment's databases. Engine is docker, podman,
 	// or auto for the one that works. Image is for jobs that name none, if Runner is container.
 	Servers, Engine, Image string
+	// Access is what containers may use of this machine.
+	Access *containers.Access
 }
 
 // Workflow finds a workflow by its path, file name or name. Without an argument it returns the only

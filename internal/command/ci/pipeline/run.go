@@ -50,6 +50,7 @@ func (p *Pipeline) Run(ctx context.Context, o Options, plan *ci.Plan, emit ci.Ev
 	}
 	r, err := runner.New(runner.Options{
 		Repo: p.Repo, State: p.State, Runner: o.Runner, Engine: o.Engine, Image: o.Image, RunID: so.Folder.ID,
+		Access: o.Access,
 	})
 	if err != nil {
 		return ci.Result{}, err

@@ -53,7 +53,7 @@ func (t *task) use(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return t.bring(ctx, files.Path(own))
+		return t.bring(ctx, func(to string) error { return files.Copy(own, t.machine.disk, to) })
 	}
 	name, ref, found := strings.Cut(uses, "@")
 	if !found {
@@ -62,20 +62,20 @@ func (t *task) use(ctx context.Context) error {
 	if b, found := builtIns[strings.ToLower(name)]; found {
 		return t.builtIn(ctx, b)
 	}
-	folder, err := t.runner.actions.fetch(ctx, name, ref)
+	folder, inner, err := t.fetch(ctx, name, ref)
 	if err != nil {
 		return err
 	}
 	if t.machine.contained() {
-		return t.bring(ctx, folder)
+		return t.bring(ctx, func(to string) error { return tree.CopyFrom(folder, inner, t.machine.disk, to) })
 	}
-	return t.action(ctx, folder)
+	return t.action(ctx, filepath.Join(folder, inner))
 }
 
 // bring copies an action into the leg's folder, which a container shares, and runs it there.
-func (t *task) bring(ctx context.Context, folder string) error {
+func (t *task) bring(ctx context.Context, copyTo func(folder string) error) error {
 	place := t.machine.next("action")
-	if err := (tree.Disk{}).Copy(folder, t.machine.disk, place); err != nil {
+	if err := copyTo(place); err != nil {
 		return fmt.Errorf("copy the action %s: %w", t.step.Uses, err)
 	}
 	return t.action(ctx, place)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // artifactStep replaces actions/upload-artifact and download-artifact.
@@ -59,7 +59,8 @@ func (t artifactStep) upload(ctx context.Context) error {
 		}
 		to := filepath.Join(target, strings.TrimPrefix(file, root))
 		// GitHub keeps no permissions.
-		if err := cmp.Or(t.machine.disk.CopyFile(file, tree.Disk{}, to), os.Chmod(to, 0o644)); err != nil {
+		err := tree.In(t.in.ArtifactsDir, func(d tree.Disk) error { return t.machine.disk.CopyFile(file, d, to) })
+		if err = cmp.Or(err, confined.Chmod(to, 0o644)); err != nil {
 			return fmt.Errorf("store %s: %w", file, err)
 		}
 	}
@@ -85,7 +86,7 @@ func (t artifactStep) noFiles() error {
 
 // claim frees the folder of the artifact. A second artifact with the same name is an error, as on GitHub.
 func (t artifactStep) claim(target, name string) error {
-	if !(tree.Disk{}).IsFolder(target) {
+	if !confined.Exists(target) {
 		return nil
 	}
 	if t.with["overwrite"] != "true" {
@@ -161,7 +162,7 @@ func (t artifactStep) download(context.Context) error {
 		if apart {
 			to = filepath.Join(target, one)
 		}
-		if err := (tree.Disk{}).Copy(filepath.Join(t.in.ArtifactsDir, one), t.machine.disk, to); err != nil {
+		if err := tree.CopyFrom(t.in.ArtifactsDir, one, t.machine.disk, to); err != nil {
 			return fmt.Errorf("fetch the artifact %s: %w", one, err)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // entry describes the content of one key of actions/cache. Its folder has a numbered subfolder for
@@ -76,12 +77,20 @@ func (t cacheStep) restore(context.Context) error {
 		if _, err := os.Lstat(kept); err != nil {
 			continue
 		}
-		if err := (tree.Disk{}).Copy(kept, t.machine.disk, t.machine.resolve(p)); err != nil {
+		if err := t.restoreOne(kept, t.machine.resolve(p)); err != nil {
 			return fmt.Errorf("restore %s from the cache: %w", p, err)
 		}
 	}
 	t.out.print("Restored the cache of the key %s", found.Key)
 	return nil
+}
+
+// restoreOne copies a file, a folder or a link of an entry. A link is not followed: a job has chosen its target.
+func (t cacheStep) restoreOne(kept, to string) error {
+	if target, err := os.Readlink(kept); err == nil {
+		return t.machine.disk.Symlink(target, to)
+	}
+	return tree.CopyFrom(filepath.Dir(kept), filepath.Base(kept), t.machine.disk, to)
 }
 
 // check refuses the keys that the real action refuses.
@@ -127,7 +136,7 @@ func (t cacheStep) lookup(key string) *entry {
 
 func readEntry(folder string) *entry {
 	e := entry{folder: folder}
-	content, err := os.ReadFile(filepath.Join(folder, entryFile))
+	content, err := confined.ReadFile(filepath.Join(folder, entryFile))
 	if err != nil || json.Unmarshal(content, &e) != nil {
 		return nil // for example, because it is still being written
 	}
@@ -160,12 +169,13 @@ func (t cacheStep) save(context.Context) error {
 // write writes an entry with copies of the files and folders that were found.
 func (t cacheStep) write(folder string, e entry, found []string) error {
 	for i, from := range found {
-		if err := t.machine.disk.Copy(from, tree.Disk{}, filepath.Join(folder, strconv.Itoa(i))); err != nil {
+		to := filepath.Join(folder, strconv.Itoa(i))
+		if err := tree.In(folder, func(d tree.Disk) error { return t.machine.disk.Copy(from, d, to) }); err != nil {
 			return fmt.Errorf("%s: %w", from, err)
 		}
 		place, _ := filepath.Rel(t.machine.workspace(), from) // both are absolute
 		e.Found = append(e.Found, place)
 	}
 	content, _ := json.Marshal(e) // it has only texts and the current time
-	return os.WriteFile(filepath.Join(folder, entryFile), content, 0o644)
+	return confined.WriteFile(filepath.Join(folder, entryFile), content, 0o644)
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci/cache"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // checkoutStep replaces actions/checkout.
@@ -36,11 +36,11 @@ func (t checkoutStep) run(ctx context.Context) error {
 		if t.with["sparse-checkout"] != "" {
 			t.notice("sparse-checkout", "GitHub checks out a part of "+other+"; locally it is whole")
 		}
-		fetched, err := t.runner.actions.fetch(ctx, other, cmp.Or(t.with["ref"], "HEAD"))
+		fetched, inner, err := t.fetch(ctx, other, cmp.Or(t.with["ref"], "HEAD"))
 		if err != nil {
 			return fmt.Errorf("check out %s: %w", other, err)
 		}
-		return tree.Disk{}.Copy(fetched, t.machine.disk, folder)
+		return tree.CopyFrom(fetched, inner, t.machine.disk, folder)
 	}
 	commit, err := t.own(ctx, folder)
 	if err != nil {
@@ -83,13 +83,13 @@ func (t checkoutStep) wanted() func(name string) bool {
 	}
 }
 
-// own checks out this repository and returns the commit. Once a command has run in the
-// leg's container, it runs git in a folder that no container can access, and copies the files.
+// own checks out this repository and returns the commit. For a leg in a container, it runs git in a folder that no
+// container can access, and copies the files: links of the repository or of a step could lead out of the workspace.
 func (t checkoutStep) own(ctx context.Context, folder string) (commit string, err error) {
-	if !t.machine.shared {
+	if !t.machine.contained() {
 		return t.into(ctx, folder)
 	}
-	private, err := os.MkdirTemp(t.machine.private, "checkout-")
+	private, err := confined.MkdirTemp(t.machine.private, "checkout-")
 	if err != nil {
 		return "", fmt.Errorf("check out: %w", err)
 	}
@@ -98,7 +98,7 @@ func (t checkoutStep) own(ctx context.Context, folder string) (commit string, er
 		return "", err
 	}
 	if err = t.machine.disk.RemoveAll(filepath.Join(folder, ".git")); err == nil {
-		err = tree.Disk{}.Copy(private, t.machine.disk, folder)
+		err = tree.CopyWithTimes(private, t.machine.disk, folder)
 	}
 	if err != nil {
 		return "", fmt.Errorf("check out: %w", err)

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kballard/go-shellquote"
-
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -25,8 +25,12 @@ func (l *leg) engineFor(ctx context.Context, image string) (*engine.Engine, erro
 	if err != nil {
 		return nil, problem.New(problem.EngineMissing, "%s needs a container engine", l.job.Key).Because(err)
 	}
+	l.runner.options.Access.Sweep(ctx, e)
 	if image == "" {
 		return e, nil
+	}
+	if err := containers.CheckImage(image); err != nil {
+		return nil, err
 	}
 	if err := e.Provide(ctx, image); err != nil {
 		return nil, problem.New(problem.JobImageMissing, "%s needs an image", l.job.Key).Because(err)
@@ -34,13 +38,18 @@ func (l *leg) engineFor(ctx context.Context, image string) (*engine.Engine, erro
 	return e, nil
 }
 
+// image returns the image of the leg's container, or "" for a leg on the host.
+func (l *leg) image() string {
+	if l.runner.options.Runner == "container" {
+		return cmp.Or(l.job.Container, l.runner.options.Image, DefaultImage)
+	}
+	return l.job.Container
+}
+
 // startContainer starts the leg's container if the leg needs one. It uses the host's network, so services have the
 // same addresses as for a leg on the host.
 func (l *leg) startContainer(ctx context.Context) error {
-	image := l.job.Container
-	if image == "" && l.runner.options.Runner == "container" {
-		image = cmp.Or(l.runner.options.Image, DefaultImage)
-	}
+	image := l.image()
 	if image == "" {
 		return nil
 	}
@@ -49,11 +58,8 @@ func (l *leg) startContainer(ctx context.Context) error {
 		return err
 	}
 	m := l.machine
-	if m.disk.Root, err = os.OpenRoot(m.folder); err != nil {
-		return fmt.Errorf("open the folder of %s: %w", l.job.Key, err)
-	}
 	name := m.containerName()
-	args, err := l.containerArguments(name, image)
+	args, err := l.containerArguments(e, name, image)
 	if err != nil {
 		return err
 	}
@@ -72,45 +78,26 @@ func (l *leg) startContainer(ctx context.Context) error {
 }
 
 // containerArguments returns the engine's arguments that start the leg's container. It reaches services by their names.
-func (l *leg) containerArguments(name, image string) ([]string, error) {
-	args := append(l.machine.runArguments(name), "-d")
+func (l *leg) containerArguments(e *engine.Engine, name, image string) ([]string, error) {
+	value, err := l.withEnv().Node(l.work.Container)
+	if err != nil {
+		return nil, err
+	}
+	spec, _ := value.(map[string]any) // otherwise it is only the image
+	l.variables.set = merged(expression.Map(spec["env"]), l.variables.set)
+	c := containerOf(spec)
+	c.Name, c.Image, c.Own = name, image, []string{"-d"}
+	c.Entrypoint, c.Command = "tail", []string{"-f", "/dev/null"}
 	for _, service := range slices.Sorted(maps.Keys(l.variables.services)) {
 		address := l.variables.services[service].Host
 		if address == "" {
 			return nil, fmt.Errorf("the port of the service %s cannot be opened for jobs in containers: "+
 				"stop the server that has it on all addresses", service)
 		}
-		args = append(args, "--add-host", service+":"+address)
+		c.Own = append(c.Own, "--add-host", service+":"+address)
 	}
-	options, err := l.containerOptions()
-	return append(append(args, options...), "--entrypoint", "tail", image, "-f", "/dev/null"), err
-}
-
-// runArguments returns the engine's arguments that start a container with the leg's folder.
-func (m *machine) runArguments(name string) []string {
-	return []string{
-		"run", "--rm", "--init", "--name", name, "--network", "host", "-v", m.folder + ":" + m.folder, "-w", m.workspace(),
-	}
-}
-
-// containerOptions returns the options from the job's `container` key, and sets its variables.
-func (l *leg) containerOptions() ([]string, error) {
-	value, err := l.withEnv().Node(l.work.Container)
-	spec, is := value.(map[string]any)
-	if err != nil || !is {
-		return nil, err
-	}
-	l.variables.set = merged(expression.Map(spec["env"]), l.variables.set)
-	var args []string
-	for _, volume := range expression.List(spec["volumes"]) {
-		args = append(args, "-v", volume)
-	}
-	text := expression.String(spec["options"])
-	options, err := shellquote.Split(text)
-	if err != nil {
-		return nil, fmt.Errorf("the container's options %q: %w", text, err)
-	}
-	return append(args, options...), nil
+	start, rest, err := l.access.Arguments(e, c)
+	return append(start, rest...), err
 }
 
 // throughEngine runs a command in a container. start is the engine's command up to the options for the variables, and
@@ -119,26 +106,24 @@ func (l *leg) containerOptions() ([]string, error) {
 // The values of the variables stay off the command line, which every process can read. They are in a file, or in the
 // client's environment if the format of the file does not support them.
 func (m *machine) throughEngine(ctx context.Context, start []string, c command) error {
+	content, others, err := containers.EnvFile(c.env)
+	if err != nil {
+		return err
+	}
 	client := m.clientEnv()
-	var content []byte
 	var options []string
-	for _, name := range slices.Sorted(maps.Keys(c.env)) {
-		switch value := c.env[name]; {
-		case !strings.ContainsAny(value, "\r\n") && len(name)+len(value) < maxEnvFileLine:
-			content = fmt.Appendf(content, "%s=%s\n", name, value)
-		case engine.AffectsClient(name):
+	for _, name := range others {
+		if engine.AffectsClient(name) {
 			return fmt.Errorf("the variable %s is too long, or has several lines, for a job in a container", name)
-		default:
-			client[name] = value
-			options = append(options, "-e", name)
 		}
+		client[name] = c.env[name]
+		options = append(options, "-e", name)
 	}
 	file, err := tree.TempFile(m.private, "env-", content)
 	if err != nil {
 		return fmt.Errorf("write the variables for the container: %w", err)
 	}
-	defer func() { _ = os.Remove(file) }()
-	m.shared = m.contained()
+	defer func() { _ = confined.Remove(file) }()
 	args := slices.Concat(start, []string{"--env-file", file}, options, c.args)
 	return m.onHost(ctx, command{args: args, env: client, out: c.out})
 }
@@ -155,9 +140,6 @@ func (m *machine) clientEnv() map[string]string {
 	env[trackingVariable] = m.tracking // pawskind may itself run in a job
 	return env
 }
-
-// maxEnvFileLine is the longest line in bytes that Docker reads from an env file.
-const maxEnvFileLine = 60 << 10
 
 const cleanupTimeout = 30 * time.Second
 

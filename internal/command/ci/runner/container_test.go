@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
@@ -21,19 +21,21 @@ func TestContainerArguments(t *testing.T) {
 	var node yaml.Node
 	const spec = `{image: a, env: {A: 1, B: 2}, volumes: ["data:/data"], options: --cpus 1}`
 	require.NoError(t, yaml.Unmarshal([]byte(spec), &node))
+	access := (&containers.Access{Checkout: "id"}).Job("job")
+	access.Folder, access.Workspace = "/job", "/job/work"
 	l := &leg{
-		work: &workflow.Leg{Container: node.Content[0]}, env: &expression.Env{}, machine: &machine{folder: "/job"},
+		work: &workflow.Leg{Container: node.Content[0]}, env: &expression.Env{}, access: access,
 		variables: &variables{
 			set: map[string]string{"B": "3"}, services: map[string]schedule.ServiceAddress{"db": {Host: "127.70.0.1"}},
 		},
 	}
-	args, err := l.containerArguments("n", "alpine:3.20")
+	args, err := l.containerArguments(&engine.Engine{}, "n", "alpine:3.20")
 	require.NoError(t, err)
 	require.Equal(t, []string{
-		"run", "--rm", "--init", "--name", "n", "--network", "host", "-v", "/job:/job", "-w", "/job/work", "-d",
-		"--add-host", "db:127.70.0.1", "-v", "data:/data", "--cpus", "1",
-		"--entrypoint", "tail", "alpine:3.20", "-f", "/dev/null",
-	}, args)
+		"--rm", "--init", "--network", "host", "-v", "/job:/job", "-w", "/job/work", "-d",
+		"--add-host", "db:127.70.0.1", "--volume=pawskind-ci-id-data:/data", "--cpus=1",
+		"--entrypoint", "tail", "--", "alpine:3.20", "-f", "/dev/null",
+	}, args[7:]) // after the name and the labels
 	require.Equal(t, map[string]string{"A": "1", "B": "3"}, l.variables.set, "the job's variables have priority")
 }
 
@@ -84,12 +86,4 @@ func TestInContainer_KeepsTheJobsVariablesFromTheClient(t *testing.T) {
 
 	inside.env["LD_PRELOAD"] = "a\nb"
 	require.ErrorContains(t, m.exec(t.Context(), inside), "LD_PRELOAD")
-}
-
-// A step with docker:// can leave links in the workspace, so a later checkout must not write to it directly.
-func TestThroughEngine_MarksTheFolderAsShared(t *testing.T) {
-	m := fakeEngine(t, "")
-	image := command{args: []string{"image"}, out: io.Discard}
-	require.NoError(t, m.throughEngine(t.Context(), []string{m.engine.Kind, "run"}, image))
-	require.True(t, m.shared)
 }

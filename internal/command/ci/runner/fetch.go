@@ -11,12 +11,16 @@ import (
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
 // actions downloads actions from GitHub and keeps them.
 type actions struct {
 	folder string
+	// git runs git, with or without the user's logins.
+	git func(ctx context.Context, folder string, args ...string) (string, error)
 
 	mu sync.Mutex
 	// away is the error of the first download if the network was not reachable. Later downloads in
@@ -30,34 +34,50 @@ const fetchTimeout = 60 * time.Second
 // server is the address that actions are downloaded from.
 const server = "https://github.com"
 
-// fetch returns the folder of an action and downloads it if necessary. name is OWNER/NAME or
-// OWNER/NAME/PATH.
-func (a *actions) fetch(ctx context.Context, name, ref string) (string, error) {
+// actionName matches OWNER/NAME and OWNER/NAME/PATH.
+var actionName = regexp.MustCompile(`^(\w[\w.-]*/[\w.-]*[\w-][\w.-]*)(?:/(.*))?$`)
+
+// fetch returns the folder of an action's repository, and the action's path in it. A leg in a container gets a public
+// repository, and any other only with the user's consent.
+func (l *leg) fetch(ctx context.Context, name, ref string) (folder, inner string, err error) {
+	parts := actionName.FindStringSubmatch(name)
+	if parts == nil || !filepath.IsLocal("./"+parts[2]) || !filepath.IsLocal(ref) || strings.HasPrefix(ref, "-") {
+		return "", "", fmt.Errorf("the action %q is not of the form OWNER/NAME@VERSION", name+"@"+ref)
+	}
+	repository, inner := parts[1], parts[2]
+	if l.machine.contained() {
+		if folder, err = l.runner.public.fetch(ctx, repository, ref); err == nil || ctx.Err() != nil {
+			return folder, inner, err
+		}
+		want := consent.Want{Kind: consent.Repository, What: server + "/" + repository, Service: l.job.Key}
+		if refused := l.access.Require(want); refused != nil {
+			return "", "", errors.Join(err, refused)
+		}
+	}
+	folder, err = l.runner.actions.fetch(ctx, repository, ref)
+	return folder, inner, err
+}
+
+// fetch returns the folder of a repository, OWNER/NAME, and downloads it if necessary.
+func (a *actions) fetch(ctx context.Context, repository, ref string) (string, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	parts := strings.SplitN(name, "/", 3)
-	valid := func(part string) bool { return filepath.IsLocal(part) && !strings.HasPrefix(part, "-") }
-	if len(parts) < 2 || !valid(name) || !valid(ref) {
-		return "", fmt.Errorf("the action %q is not of the form OWNER/NAME@VERSION", name+"@"+ref)
-	}
-	repository := parts[0] + "/" + parts[1]
-	folder := filepath.Join(a.folder, parts[0], parts[1]+"@"+strings.ReplaceAll(ref, "/", "_"))
-	action := filepath.Join(folder, strings.TrimPrefix(name, repository))
-	if (tree.Disk{}).IsFolder(folder) {
-		return action, nil
+	folder := filepath.Join(a.folder, repository+"@"+strings.ReplaceAll(ref, "/", "_"))
+	if confined.IsOwn(folder) && confined.Exists(folder) {
+		return folder, nil
 	}
 	err := a.away
 	if err == nil {
-		err = clone(ctx, server+"/"+repository, ref, folder)
+		err = a.clone(ctx, server+"/"+repository, ref, folder)
 		if unreachable(err) {
 			a.away = err
 		}
 	}
 	if err != nil {
 		const message = "the action %s@%s is not built in and cannot be fetched"
-		return "", problem.New(problem.ActionUnreachable, message, name, ref).Because(err)
+		return "", problem.New(problem.ActionUnreachable, message, repository, ref).Because(err)
 	}
-	return action, nil
+	return folder, nil
 }
 
 func unreachable(err error) bool {
@@ -67,14 +87,14 @@ func unreachable(err error) bool {
 var noNetwork = regexp.MustCompile(`resolve host|connect to|unable to access`)
 
 // clone downloads one version of a repository. The folder appears atomically.
-func clone(ctx context.Context, address, ref, folder string) error {
+func (a *actions) clone(ctx context.Context, address, ref, folder string) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
 	return tree.Publish(folder, filepath.Dir(folder), func(part string) error {
 		for _, args := range [][]string{
 			{"init", "--quiet"}, {"fetch", "--quiet", "--depth", "1", address, ref}, {"checkout", "--quiet", "FETCH_HEAD"},
 		} {
-			if _, err := tree.Git(ctx, part, args...); err != nil {
+			if _, err := a.git(ctx, part, args...); err != nil {
 				return errors.Join(err, ctx.Err())
 			}
 		}

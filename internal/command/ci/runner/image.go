@@ -9,8 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
 )
 
@@ -51,20 +53,45 @@ func (t imageStep) build(ctx context.Context, folder, dockerfile string) (string
 		return "", err
 	}
 	t.journal.result.NoCache = "the base image of the action can change"
-	own := filepath.Join(t.machine.private, "action-"+t.machine.name())
-	defer func() { _ = tree.RemoveAll(own) }()
-	if err := t.machine.disk.Copy(folder, tree.Disk{}, own); err != nil {
+	own, err := confined.MkdirTemp(t.machine.private, "action-")
+	if err != nil {
 		return "", fmt.Errorf("copy the action: %w", err)
 	}
-	image, file := actionImages+":"+t.machine.name(), filepath.Join(own, dockerfile)
+	defer func() { _ = tree.RemoveAll(own) }()
+	file, sources, err := t.copyAction(folder, dockerfile, own)
+	if err != nil {
+		return "", err
+	}
+	image := actionImages + ":" + t.machine.name()
 	build := command{
-		args: []string{e.Kind, "build", "-t", image, "-f", file, filepath.Dir(file)},
+		args: []string{e.Kind, "build", "-t", image, "-f", file, sources},
 		env:  t.machine.clientEnv(), dir: own, out: t.out,
 	}
 	if t.machine.onHost(ctx, build) != nil {
 		return "", errFailed
 	}
 	return image, nil
+}
+
+// copyAction copies an action into a folder, and returns its Dockerfile and the context of its build there.
+func (t imageStep) copyAction(from, dockerfile, folder string) (file, sources string, err error) {
+	disk, err := tree.Open(folder)
+	if err != nil {
+		return "", "", fmt.Errorf("copy the action: %w", err)
+	}
+	defer disk.Close()
+	own := filepath.Join(folder, "action")
+	if err := t.machine.disk.Copy(from, disk, own); err != nil {
+		return "", "", fmt.Errorf("copy the action: %w", err)
+	}
+	named := filepath.Join(own, dockerfile)
+	if file, err = disk.Resolve(named); err == nil {
+		sources, err = disk.Resolve(filepath.Dir(named))
+	}
+	if err != nil {
+		return "", "", fmt.Errorf("the action %s has no %s in its own folder: %w", t.step.Uses, dockerfile, err)
+	}
+	return file, sources, nil
 }
 
 // run runs an image once with the leg's folder mounted.
@@ -74,12 +101,15 @@ func (t imageStep) run(ctx context.Context, image, entrypoint string, args []str
 		return err
 	}
 	name := t.machine.containerName() + "-" + strconv.Itoa(t.machine.numbers)
-	defer removeContainer(e, name)
-	start := append([]string{e.Kind}, t.machine.runArguments(name)...)
-	if entrypoint != "" {
-		start = append(start, "--entrypoint", entrypoint)
+	start, rest, err := t.access.Arguments(e, containers.Container{
+		Name: name, Image: image, Entrypoint: entrypoint, Command: args,
+	})
+	if err != nil {
+		return err
 	}
-	c := command{args: append([]string{image}, args...), env: t.environment(), out: t.out}
+	defer removeContainer(e, name)
+	start = append([]string{e.Kind}, start...)
+	c := command{args: rest, env: t.environment(), out: t.out}
 	delete(c.env, "PATH") // the image has its own
 	delete(c.env, "HOME")
 	err = t.withFiles(func() error { return t.machine.throughEngine(ctx, start, c) })

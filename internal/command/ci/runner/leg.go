@@ -6,17 +6,17 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // leg runs the steps of one leg.
@@ -25,6 +25,7 @@ type leg struct {
 	job    ci.Job
 	work   *workflow.Leg
 	in     schedule.Inputs
+	access *containers.Job
 	// running ends when the leg is cancelled, alive when it has ended. late returns the context of the steps that run
 	// after a cancellation.
 	running, alive context.Context
@@ -55,7 +56,7 @@ func (r *Runner) Run(
 	ctx context.Context, plan *ci.Plan, job ci.Job, in schedule.Inputs, emit ci.EventHandler,
 ) ci.JobResult {
 	l := &leg{
-		runner: r, job: job, work: job.Work.(*workflow.Leg), in: in, running: ctx,
+		runner: r, job: job, work: job.Work.(*workflow.Leg), in: in, running: ctx, access: r.options.Access.Job(job.Key),
 		machine: &machine{private: r.workRoot.folder, tracking: "pawskind_" + rand.Text()},
 	}
 	alive, end := context.WithCancel(context.WithoutCancel(ctx))
@@ -122,13 +123,21 @@ func (l *leg) prepare(ctx context.Context, plan *ci.Plan) (err error) {
 		return fmt.Errorf("create a folder for %s: %w", l.job.Key, err)
 	}
 	for _, folder := range []string{m.workspace(), m.temp(), m.home(), m.path("tools"), m.path("files")} {
-		if err := os.MkdirAll(folder, 0o755); err != nil {
+		if err := confined.MkdirAll(folder, 0o755); err != nil {
 			return fmt.Errorf("create a folder for %s: %w", l.job.Key, err)
 		}
 	}
-	c := contexts{
-		plan: plan, results: l.in.Needs, secrets: expression.Object(l.in.Secrets), runID: l.runner.options.RunID,
+	l.access.Folder, l.access.Workspace = m.folder, m.workspace()
+	if m.disk, err = l.openDisk(); err != nil {
+		return fmt.Errorf("open the folder of %s: %w", l.job.Key, err)
 	}
+	secrets := l.in.Secrets
+	if l.image() != "" {
+		if secrets, err = l.access.Secrets(secrets, l.in.Mask); err != nil {
+			return err
+		}
+	}
+	c := contexts{plan: plan, results: l.in.Needs, secrets: expression.Object(secrets), runID: l.runner.options.RunID}
 	if l.env, err = c.job(l.work); err != nil {
 		return err
 	}
@@ -140,7 +149,7 @@ func (l *leg) prepare(ctx context.Context, plan *ci.Plan) (err error) {
 	}
 	event, err := json.MarshalIndent(github["event"], "", "  ")
 	if err == nil {
-		err = os.WriteFile(m.path("event.json"), event, 0o644)
+		err = confined.WriteFile(m.path("event.json"), event, 0o644)
 	}
 	if err != nil {
 		return fmt.Errorf("write the event: %w", err)
@@ -174,13 +183,6 @@ func (l *leg) startServices() error {
 	list, err := workflow.Services(l.work.Services, l.withEnv())
 	if err != nil || len(list) == 0 {
 		return err
-	}
-	for _, service := range list {
-		for i, volume := range service.Volumes {
-			if strings.HasPrefix(volume, ".") {
-				service.Volumes[i] = l.machine.workspace() + "/" + volume
-			}
-		}
 	}
 	v := l.variables
 	v.services, err = l.in.StartServices(list)

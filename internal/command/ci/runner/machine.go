@@ -20,10 +20,8 @@ type machine struct {
 	disk tree.Disk
 	// tracking marks the leg's processes.
 	tracking string
-	// engine runs the leg's container, and is nil for a leg on the host. shared means that a container of such a leg
-	// has run a command, which may have changed the folder.
+	// engine runs the leg's container, and is nil for a leg on the host.
 	engine *engine.Engine
-	shared bool
 	// readers copy the output of commands until the last process has ended.
 	readers sync.WaitGroup
 	// numbers is the number of the last file that next named.
@@ -69,9 +67,7 @@ func (m *machine) close() {
 	if m.contained() {
 		m.removeContainer()
 	}
-	if m.disk.Root != nil {
-		_ = m.disk.Root.Close()
-	}
+	m.disk.Close()
 	killMarked(m.tracking)
 	m.readers.Wait()
 }

@@ -12,17 +12,19 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"sync"
 
 	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/command/ci/toolkit"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -37,6 +39,8 @@ type Options struct {
 	// Engine is docker, podman, or empty for the one that works.
 	Engine string
 	RunID  string
+	// Access is what containers may use. Without it they get only the folders of their jobs.
+	Access *containers.Access
 }
 
 // DefaultImage is the image for jobs in containers if neither the job nor Options names one.
@@ -46,7 +50,8 @@ const DefaultImage = "ubuntu:24.04"
 type Runner struct {
 	options  Options
 	workRoot workRoot
-	actions  *actions
+	// actions are fetched with the user's logins, public ones without.
+	actions, public *actions
 	// deleting counts the folders that are being deleted in the background.
 	deleting sync.WaitGroup
 
@@ -64,7 +69,11 @@ func New(o Options) (*Runner, error) {
 	if err != nil {
 		return nil, problem.New(problem.FileFailed, "cannot create a folder for the run").Because(err)
 	}
-	return &Runner{options: o, workRoot: where, actions: &actions{folder: filepath.Join(o.State, "actions")}}, nil
+	o.Access = cmp.Or(o.Access, &containers.Access{})
+	return &Runner{
+		options: o, workRoot: where, actions: &actions{folder: filepath.Join(o.State, "actions"), git: tree.Git},
+		public: &actions{folder: filepath.Join(o.State, "public-actions"), git: tree.AnonymousGit},
+	}, nil
 }
 
 // Close deletes the files of the run.
@@ -82,9 +91,9 @@ func (r *Runner) Close() error {
 // discard moves a leg's folder away, so that its name can be used again, and deletes it in the background, because
 // deleting node_modules alone takes seconds.
 func (r *Runner) discard(folder string) {
-	gone, err := os.MkdirTemp(r.workRoot.folder, "gone-")
+	gone, err := confined.MkdirTemp(r.workRoot.folder, "gone-")
 	if err == nil {
-		err = os.Rename(folder, filepath.Join(gone, "job"))
+		err = confined.Rename(folder, filepath.Join(gone, "job"))
 	}
 	if err != nil {
 		_ = tree.RemoveAll(folder) // Close tries again

@@ -12,6 +12,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci/toolchain"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // tool describes what a setup action sets up.
@@ -193,7 +194,7 @@ func (t setupStep) linkPython(path string) error {
 		return err
 	}
 	folder := t.machine.path("tools/python")
-	err = cmp.Or(os.MkdirAll(folder, 0o755), os.Symlink(python, filepath.Join(folder, "python")))
+	err = cmp.Or(confined.MkdirAll(folder, 0o755), confined.Symlink(python, filepath.Join(folder, "python")))
 	if err != nil && !os.IsExist(err) {
 		return fmt.Errorf("create a link for python: %w", err)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -14,7 +15,6 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/expression"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
-	"github.com/paws360/pawskind/internal/command/ci/tree"
 	"github.com/paws360/pawskind/internal/command/ci/workflow"
 )
 
@@ -215,7 +215,7 @@ func (t *task) script(ctx context.Context) error {
 		return err
 	}
 	dir := inFolder(t.machine.workspace(), folder)
-	if !(tree.Disk{}).IsFolder(dir) {
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
 		return fmt.Errorf("the working directory %s does not exist", dir)
 	}
 	env := t.environment()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // workRoot is the folder that contains the folders of a run's legs.
@@ -30,13 +31,13 @@ func newWorkRoot(repo string) (workRoot, error) {
 		p := workRoot{folder, lock}
 		return p, p.clear() // remove files of a killed run
 	}
-	folder, err := os.MkdirTemp("", "pawskind-ci-")
+	folder, err := confined.MkdirTemp("", "pawskind-ci-")
 	return workRoot{folder: folder}, err
 }
 
 // lockFolder locks a folder that only this user can access. It returns nil if that fails.
 func lockFolder(folder string) *os.File {
-	_ = os.Mkdir(folder, 0o700) // it may exist
+	_ = confined.Mkdir(folder, 0o700) // it may exist
 	info, err := os.Lstat(folder)
 	if err != nil || !info.IsDir() || info.Mode().Perm() != 0o700 {
 		return nil
@@ -78,8 +79,8 @@ func (p workRoot) release() error {
 // job creates the folder of a leg. It has the same path in each run, unless the name is in use.
 func (p workRoot) job(name string) (string, error) {
 	folder := filepath.Join(p.folder, "job-"+name)
-	if os.Mkdir(folder, 0o700) == nil {
+	if confined.Mkdir(folder, 0o700) == nil {
 		return folder, nil
 	}
-	return os.MkdirTemp(p.folder, "job-"+name+"-")
+	return confined.MkdirTemp(p.folder, "job-"+name+"-")
 }

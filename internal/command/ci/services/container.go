@@ -6,9 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"net"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,7 +14,9 @@ import (
 	"github.com/kballard/go-shellquote"
 
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -27,7 +27,8 @@ const label = "io.paws360.pawskind.ci"
 // container runs the service in a container and waits until it is healthy.
 func (p *Provider) container(ctx context.Context, s *service) error {
 	e, err := p.Engine(ctx)
-	if err == nil {
+	if err = cmp.Or(err, containers.CheckImage(s.Image)); err == nil {
+		cmp.Or(p.Access, &containers.Access{}).Sweep(ctx, e)
 		if err = e.Provide(ctx, s.Image); err != nil && ctx.Err() == nil {
 			return problem.New(problem.JobImageMissing, "the service %s needs an image", s.Name).Because(err)
 		}
@@ -51,10 +52,10 @@ func (s *service) runContainer(ctx context.Context, e *engine.Engine) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.Remove(variables) }()
+	defer func() { _ = confined.Remove(variables) }()
 	name := strings.ToLower("pawskind-ci-" + artifacts.Name(s.Name) + "-" + rand.Text()[:8])
 	run := func(exposed []string) error {
-		args, err := s.runArguments(name, variables, exposed)
+		args, err := s.runArguments(e, name, variables, exposed)
 		if err != nil {
 			return err
 		}
@@ -87,8 +88,8 @@ func (s *service) runContainer(ctx context.Context, e *engine.Engine) error {
 }
 
 // runArguments returns the engine's arguments that start the container. exposed are the image's own ports.
-func (s *service) runArguments(name, variables string, exposed []string) ([]string, error) {
-	args := []string{"run", "--detach", "--name", name, "--label", label + "=" + s.job, "--env-file", variables}
+func (s *service) runArguments(e *engine.Engine, name, variables string, exposed []string) ([]string, error) {
+	args := []string{"--detach", "--label", label + "=" + s.job, "--env-file", variables}
 	for _, m := range s.ports {
 		host := ""
 		if m.host != 0 {
@@ -101,21 +102,15 @@ func (s *service) runArguments(name, variables string, exposed []string) ([]stri
 			args = append(args, "--publish", own+":"+port+":"+port)
 		}
 	}
-	for _, volume := range s.Volumes {
-		args = append(args, "--volume", volume)
-	}
-	if s.Entrypoint != "" {
-		args = append(args, "--entrypoint", s.Entrypoint)
-	}
-	options, err := shellquote.Split(s.Options)
-	if err != nil {
-		return nil, fmt.Errorf("its options: %w", err)
-	}
 	command, err := shellquote.Split(s.Command)
 	if err != nil {
 		return nil, fmt.Errorf("its command: %w", err)
 	}
-	return slices.Concat(args, options, []string{s.Image}, command), nil
+	start, rest, err := s.access.Arguments(e, containers.Container{
+		Name: name, Own: args, Service: true,
+		Image: s.Image, Options: s.Options, Entrypoint: s.Entrypoint, Volumes: s.Volumes, Command: command,
+	})
+	return append(start, rest...), err
 }
 
 // exposedPorts returns the TCP ports that an image declares.
@@ -141,12 +136,12 @@ func exposedPorts(ctx context.Context, e *engine.Engine, image string) ([]string
 // envFile writes the variables to a file that only this user can read. On the command line, every
 // user could read them.
 func envFile(env map[string]string) (string, error) {
-	var content []byte
-	for _, name := range slices.Sorted(maps.Keys(env)) {
-		if strings.ContainsAny(env[name], "\r\n") {
-			return "", fmt.Errorf("its variable %s has more than one line", name)
-		}
-		content = fmt.Appendf(content, "%s=%s\n", name, env[name])
+	content, others, err := containers.EnvFile(env)
+	if err != nil {
+		return "", err
+	}
+	if len(others) > 0 {
+		return "", fmt.Errorf("its variable %s has more than one line, or is too long", others[0])
 	}
 	return tree.TempFile("", "pawskind-ci-env-", content)
 }

@@ -30,6 +30,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/problem"
@@ -67,6 +68,8 @@ type Provider struct {
 	Environment func(ctx context.Context) (Environment, error)
 	// Engine returns the container engine.
 	Engine func(ctx context.Context) (*engine.Engine, error)
+	// Access is what containers may use. Without it they get nothing of this machine.
+	Access *containers.Access
 
 	// ports has a semaphore for each port that jobs need on the host.
 	ports sync.Map
@@ -77,10 +80,11 @@ var _ schedule.Services = (*Provider)(nil)
 // service is a service that starts for a job.
 type service struct {
 	ci.Service
-	job   string
-	ports []mapping
-	log   io.Writer
-	undo  *undoStack
+	job    string
+	access *containers.Job
+	ports  []mapping
+	log    io.Writer
+	undo   *undoStack
 	// address is complete when the service has started.
 	address schedule.ServiceAddress
 }
@@ -92,12 +96,13 @@ func (p *Provider) Start(
 ) (map[string]schedule.ServiceAddress, func(), error) {
 	var undo undoStack
 	var all []service
+	access := cmp.Or(p.Access, &containers.Access{}).Job(job.Key)
 	for _, s := range job.Services {
 		ports, err := mappings(s)
 		if err != nil {
 			return nil, undo.run, err
 		}
-		all = append(all, service{Service: s, job: job.Key, ports: ports, log: log, undo: &undo})
+		all = append(all, service{Service: s, job: job.Key, access: access, ports: ports, log: log, undo: &undo})
 	}
 	for _, port := range hostPorts(all) {
 		release, err := p.reservePort(ctx, port, log)
@@ -120,16 +125,21 @@ func (p *Provider) Start(
 	return addresses, undo.run, nil
 }
 
+// InContainer reports whether a service runs in a container of its own. from is as in Provider.
+func InContainer(s ci.Service, from string) bool {
+	return from == FromContainer || kindOf(s.Image) == "" || len(s.Volumes) > 0 || s.Entrypoint+s.Command != ""
+}
+
 // start starts a service and returns a description of its server.
 func (p *Provider) start(ctx context.Context, s *service) (string, error) {
-	kind := kindOf(s.Image)
-	if p.From == FromContainer || kind == "" || len(s.Volumes) > 0 || s.Entrypoint+s.Command != "" {
+	if InContainer(s.Service, p.From) {
 		return "a container of " + s.Image, p.container(ctx, s)
 	}
 	env, err := p.Environment(ctx)
 	if err != nil {
 		return "", err
 	}
+	kind := kindOf(s.Image)
 	at, start := env.Postgres, s.postgres
 	if kind == kindRedis {
 		at, start = env.Redis, s.redis

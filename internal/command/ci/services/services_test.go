@@ -16,7 +16,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
+	"github.com/paws360/pawskind/internal/host/engine"
 )
 
 func TestKindOf(t *testing.T) {
@@ -79,15 +81,16 @@ func TestRunArguments(t *testing.T) {
 		job:     "test (1)", ports: []mapping{{3307, 3306}, {0, 33060}},
 	}
 	s.address.Host, s.Volumes, s.Command = "127.70.0.1", []string{"data:/var/lib/mysql"}, "mysqld --sql-mode 'a b'"
-	args, err := s.runArguments("n", "/tmp/e", []string{"3306"})
+	s.access = (&containers.Access{Checkout: "id"}).Job(s.job)
+	args, err := s.runArguments(&engine.Engine{}, "n", "/tmp/e", []string{"3306"})
 	require.NoError(t, err)
 	require.Equal(
 		t,
-		[]string{"run", "--detach", "--name", "n", "--label", "io.paws360.pawskind.ci=test (1)", "--env-file", "/tmp/e",
+		[]string{"--detach", "--label", "io.paws360.pawskind.ci=test (1)", "--env-file", "/tmp/e",
 			"--publish", "127.0.0.1:3307:3306", "--publish", "127.0.0.1::33060", "--publish", "127.70.0.1:3306:3306",
-			"--volume", "data:/var/lib/mysql", "--health-cmd", "mysqladmin ping", "--health-retries", "5", "mysql:8",
-			"mysqld", "--sql-mode", "a b"},
-		args,
+			"--volume=pawskind-ci-id-data:/var/lib/mysql", "--health-cmd=mysqladmin ping", "--health-retries=5",
+			"--", "mysql:8", "mysqld", "--sql-mode", "a b"},
+		args[7:], // after the name and the labels
 	)
 }
 

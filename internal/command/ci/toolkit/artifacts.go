@@ -16,6 +16,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/ci/artifacts"
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // service is the path of the artifact service's methods. Source: actions/toolkit,
@@ -92,7 +93,7 @@ func (s *Server) create(a request) (any, error) {
 	if _, err := os.Stat(s.artifactFolder(a.Name)); err == nil {
 		return nil, fs.ErrExist
 	}
-	folder, err := os.MkdirTemp(s.folders.Uploads, "upload-")
+	folder, err := confined.MkdirTemp(s.folders.Uploads, "upload-")
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +108,7 @@ func (s *Server) finalize(a request) (any, error) {
 		return nil, fs.ErrNotExist
 	}
 	u := found.(upload)
-	defer func() { _ = os.RemoveAll(string(u)) }()
+	defer func() { _ = confined.RemoveAll(string(u)) }()
 	if err := tree.Publish(s.artifactFolder(a.Name), filepath.Dir(s.folders.Artifacts), u.unpack); err != nil {
 		return nil, fmt.Errorf("unpack the artifact %s: %w", a.Name, err)
 	}
@@ -145,7 +146,7 @@ func (s *Server) remove(a request) (any, error) {
 	if _, err := os.Stat(s.artifactFolder(a.Name)); err != nil {
 		return nil, err
 	}
-	return map[string]any{"ok": true, "artifact_id": number(a.Name)}, os.RemoveAll(s.artifactFolder(a.Name))
+	return map[string]any{"ok": true, "artifact_id": number(a.Name)}, confined.RemoveAll(s.artifactFolder(a.Name))
 }
 
 // number returns a numeric id for an artifact, as the toolkit requires.

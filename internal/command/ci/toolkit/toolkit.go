@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"github.com/nektos/act/pkg/artifactcache"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // Folders are where a Server keeps its files.
@@ -45,7 +47,11 @@ type Server struct {
 // Start starts a server for a run.
 func Start(folders Folders, run string) (*Server, error) {
 	const failed = "serve artifacts and caches to actions: %w"
-	cache, err := artifactcache.StartHandler(filepath.Join(folders.Cache, "toolkit"), "", "127.0.0.1", 0, nil)
+	store := filepath.Join(folders.Cache, "toolkit")
+	if err := confined.MkdirAll(store, 0o755); err != nil { // act would follow a link
+		return nil, fmt.Errorf(failed, err)
+	}
+	cache, err := artifactcache.StartHandler(store, "", "127.0.0.1", 0, nil)
 	if err != nil {
 		return nil, fmt.Errorf(failed, err)
 	}

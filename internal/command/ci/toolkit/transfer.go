@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"github.com/paws360/pawskind/internal/command/ci/tree"
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // upload is the folder of an unfinished artifact. It has the blocks and, once the client has sent their order, the
@@ -25,12 +26,12 @@ func (u upload) block(id string) string { return filepath.Join(string(u), fmt.Sp
 // put receives a part of an upload with the protocol of Azure Blob Storage: a block, the list of
 // blocks, or the whole content.
 func (u upload) put(w http.ResponseWriter, r *http.Request) {
-	var disk tree.Disk
-	if !disk.IsFolder(string(u)) { // the upload has ended
+	disk, err := tree.Open(string(u))
+	if err != nil { // the upload has ended
 		http.NotFound(w, r)
 		return
 	}
-	var err error
+	defer disk.Close()
 	switch r.URL.Query().Get("comp") {
 	case "block":
 		err = disk.Write(u.block(r.URL.Query().Get("blockid")), r.Body, 0o600)
@@ -52,18 +53,18 @@ func (u upload) assemble(list io.Reader) (err error) {
 	if err := xml.NewDecoder(io.LimitReader(list, 64<<20)).Decode(&blocks); err != nil {
 		return err
 	}
-	whole, err := os.Create(u.whole())
+	whole, err := confined.Create(u.whole())
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, whole.Close()) }()
 	for _, id := range blocks.Latest {
-		block, err := os.Open(u.block(id))
+		block, err := confined.Open(u.block(id))
 		if err != nil {
 			return err
 		}
 		_, err = io.Copy(whole, block)
-		if err := errors.Join(err, block.Close(), os.Remove(block.Name())); err != nil {
+		if err := errors.Join(err, block.Close(), confined.Remove(block.Name())); err != nil {
 			return err
 		}
 	}
@@ -77,27 +78,32 @@ func (u upload) unpack(folder string) error {
 		return err
 	}
 	defer func() { _ = archive.Close() }()
+	disk, err := tree.Open(folder)
+	if err != nil {
+		return err
+	}
+	defer disk.Close()
 	for _, f := range archive.File {
 		if !filepath.IsLocal(f.Name) {
 			return fmt.Errorf("%q leads out of the artifact", f.Name)
 		}
-		if err := extract(f, filepath.Join(folder, f.Name)); err != nil {
+		if err := extract(f, disk, filepath.Join(folder, f.Name)); err != nil {
 			return err
 		}
 	}
-	return os.Chmod(folder, 0o755)
+	return confined.Chmod(folder, 0o755)
 }
 
 // extract writes one entry of an archive. As on GitHub, it keeps no permissions and no links.
-func extract(f *zip.File, to string) error {
+func extract(f *zip.File, disk tree.Disk, to string) error {
 	if f.FileInfo().IsDir() {
-		return os.MkdirAll(to, 0o755)
+		return confined.MkdirAll(to, 0o755)
 	}
 	content, err := f.Open()
 	if err != nil {
 		return err
 	}
-	return errors.Join(tree.Disk{}.Write(to, content, 0o666), content.Close())
+	return errors.Join(disk.Write(to, content, 0o666), content.Close())
 }
 
 // download returns a handler that sends an artifact as a ZIP archive.

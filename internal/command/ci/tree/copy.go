@@ -3,6 +3,7 @@ package tree
 import (
 	"cmp"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -10,6 +11,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 var errFolder = errors.New("it is a folder")
@@ -29,23 +32,70 @@ func copyFile(from, to string) error {
 	if existing, err := os.Lstat(to); err == nil && os.SameFile(info, existing) {
 		return nil // both paths can lead to one file through a link to a folder: removing it would delete the original
 	}
-	if err := os.Remove(to); err != nil && !errors.Is(err, fs.ErrNotExist) { // it can be a link, or shared
+	if err := confined.Remove(to); err != nil && !errors.Is(err, fs.ErrNotExist) { // it can be a link, or shared
 		return err
 	}
-	if err := (Disk{}).copyOne(from, Disk{}, to, info.Mode().Type()); err != nil {
+	if err := cmp.Or(confined.MkdirAll(filepath.Dir(to), 0o755), copyContent(from, to, info.Mode())); err != nil {
 		return err
 	}
 	at := unix.NsecToTimespec(info.ModTime().UnixNano())
 	return unix.UtimesNanoAt(unix.AT_FDCWD, to, []unix.Timespec{at, at}, unix.AT_SYMLINK_NOFOLLOW)
 }
 
-// Copy copies a folder with its symbolic links, and the modes and times of its files. It replaces existing files.
-func Copy(from, to string) error {
-	return Disk{}.walkPairs(from, to, func(from, to string, kind fs.FileMode) error {
-		if kind.IsDir() {
-			return os.MkdirAll(to, 0o755)
+// copyContent creates a file or a symbolic link with the content of another one.
+func copyContent(from, to string, mode fs.FileMode) error {
+	if mode&fs.ModeSymlink != 0 {
+		target, err := os.Readlink(from)
+		if err != nil {
+			return err
 		}
-		return copyFile(from, to)
+		return confined.Symlink(target, to)
+	}
+	source, err := confined.Open(from)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = source.Close() }()
+	file, err := confined.OpenFile(to, os.O_CREATE|os.O_EXCL|os.O_WRONLY, mode.Perm()|0o600)
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(file, source) // on Linux, a copy shares the blocks if the file system supports that
+	return errors.Join(err, file.Close())
+}
+
+// Copy copies a folder with its symbolic links, and the modes and times of its files. It replaces existing files. It
+// follows links on the way to both paths, so no workflow may choose them.
+func Copy(from, to string) error {
+	return filepath.WalkDir(from, func(path string, entry fs.DirEntry, err error) error {
+		relative, _ := filepath.Rel(from, path) // path is below from
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir():
+			return confined.MkdirAll(filepath.Join(to, relative), 0o755)
+		}
+		return copyFile(path, filepath.Join(to, relative))
+	})
+}
+
+// CopyFrom copies a path in a folder to a disk. No link can lead it out of that folder.
+func CopyFrom(folder, name string, out Disk, to string) error {
+	return In(folder, func(d Disk) error { return d.Copy(filepath.Join(folder, name), out, to) })
+}
+
+// CopyWithTimes is CopyFrom for a whole folder. Files and folders keep their times, unless out is Host.
+func CopyWithTimes(folder string, out Disk, to string) error {
+	return In(folder, func(d Disk) error {
+		if err := d.Copy(folder, out, to); err != nil || out.root == nil {
+			return err
+		}
+		return d.walkPairs(folder, to, func(from, to string, kind fs.FileMode) error {
+			if info, err := d.Stat(from); err == nil && kind&fs.ModeSymlink == 0 {
+				_ = out.root.Chtimes(out.name(to), info.ModTime(), info.ModTime()) // a container's user may own it
+			}
+			return nil
+		})
 	})
 }
 
@@ -76,14 +126,22 @@ func (d Disk) copyOne(from string, out Disk, to string, kind fs.FileMode) error 
 	case fs.ModeDir:
 		return out.mkdirAll(to)
 	case fs.ModeSymlink:
-		link, err := d.files().Readlink(d.name(from))
-		if err = cmp.Or(err, out.mkdirAll(filepath.Dir(to))); err != nil {
+		link, err := d.files.Readlink(d.name(from))
+		if err != nil {
 			return err
 		}
-		_ = out.files().Remove(out.name(to)) // if it fails, Symlink returns an error
-		return out.files().Symlink(link, out.name(to))
+		return out.Symlink(link, to)
 	}
 	return nil
+}
+
+// Symlink creates or replaces a symbolic link, and creates its folder.
+func (d Disk) Symlink(target, path string) error {
+	if err := d.mkdirAll(filepath.Dir(path)); err != nil {
+		return err
+	}
+	_ = d.files.Remove(d.name(path)) // if it fails, Symlink returns an error
+	return d.files.Symlink(target, d.name(path))
 }
 
 // CopyFile copies a file with its mode to another disk. It follows symbolic links.

@@ -9,14 +9,47 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
-// Disk accesses files by their absolute paths. The zero Disk can use every path of this machine.
+// Disk accesses files by their absolute paths. It comes from Open or Host; the zero value cannot be used.
 //
-// A job in a container shares its folder with that container, which could create links to files of the host. With a
-// Root, Disk therefore reads and writes nothing outside of that folder.
+// A repository, an action or a job in a container can have links to other files of the user. The Disk of a folder reads
+// and writes nothing outside of it.
 type Disk struct {
-	Root *os.Root
+	files files
+	// root is nil for Host.
+	root *os.Root
+}
+
+// Open returns the Disk of a folder. The caller closes it.
+func Open(folder string) (Disk, error) {
+	if !confined.IsOwn(folder) {
+		return Disk{}, fmt.Errorf("open %s: a link leads out of the project", folder)
+	}
+	root, err := os.OpenRoot(folder)
+	if err != nil {
+		return Disk{}, err
+	}
+	return Disk{root, root}, nil
+}
+
+// In calls use with the Disk of a folder.
+func In(folder string, use func(Disk) error) error {
+	d, err := Open(folder)
+	if err != nil {
+		return err
+	}
+	defer d.Close()
+	return use(d)
+}
+
+// Close releases the folder.
+func (d Disk) Close() {
+	if d.root != nil {
+		_ = d.root.Close() // it has no buffered data
+	}
 }
 
 // files are the methods of os.Root that Disk uses.
@@ -30,38 +63,18 @@ type files interface {
 	RemoveAll(name string) error
 }
 
-// host has the same methods for all files of this machine.
-type host struct{}
-
-func (host) OpenFile(name string, flag int, mode fs.FileMode) (*os.File, error) {
-	return os.OpenFile(name, flag, mode)
-}
-func (host) MkdirAll(name string, mode fs.FileMode) error { return os.MkdirAll(name, mode) }
-func (host) Stat(name string) (fs.FileInfo, error)        { return os.Stat(name) }
-func (host) Readlink(name string) (string, error)         { return os.Readlink(name) }
-func (host) Symlink(target, name string) error            { return os.Symlink(target, name) }
-func (host) Remove(name string) error                     { return os.Remove(name) }
-func (host) RemoveAll(name string) error                  { return os.RemoveAll(name) }
-
-func (d Disk) files() files {
-	if d.Root == nil {
-		return host{}
-	}
-	return d.Root
-}
-
 // name returns the name of a path in d.files. os.Root refuses the names of paths outside of its folder.
 func (d Disk) name(path string) string {
-	if d.Root == nil {
+	if d.root == nil {
 		return path
 	}
-	name, _ := filepath.Rel(d.Root.Name(), path) // "" after an error, which names no file
+	name, _ := filepath.Rel(d.root.Name(), path) // "" after an error, which names no file
 	return name
 }
 
 // check returns an error that explains why a path from a workflow cannot be used, or nil.
 func (d Disk) check(path string) error {
-	if d.Root == nil || filepath.IsLocal(d.name(path)) {
+	if d.root == nil || filepath.IsLocal(d.name(path)) {
 		return nil
 	}
 	const message = "%s is outside of the job's folder: a job in a container shares no other files with this machine"
@@ -69,10 +82,19 @@ func (d Disk) check(path string) error {
 }
 
 // Stat works like os.Stat.
-func (d Disk) Stat(path string) (fs.FileInfo, error) { return d.files().Stat(d.name(path)) }
+func (d Disk) Stat(path string) (fs.FileInfo, error) { return d.files.Stat(d.name(path)) }
+
+// Resolve returns an existing path without its links.
+func (d Disk) Resolve(path string) (string, error) {
+	path = filepath.Clean(path)
+	if _, err := d.Stat(path); err != nil {
+		return "", err
+	}
+	return filepath.EvalSymlinks(path)
+}
 
 // RemoveAll works like os.RemoveAll.
-func (d Disk) RemoveAll(path string) error { return d.files().RemoveAll(d.name(path)) }
+func (d Disk) RemoveAll(path string) error { return d.files.RemoveAll(d.name(path)) }
 
 // IsFolder reports whether the path is a folder or a link to one.
 func (d Disk) IsFolder(path string) bool {
@@ -82,7 +104,7 @@ func (d Disk) IsFolder(path string) bool {
 
 // Open opens a regular file. Others, such as pipes, could block forever.
 func (d Disk) Open(path string) (*os.File, error) {
-	file, err := d.files().OpenFile(d.name(path), os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	file, err := d.files.OpenFile(d.name(path), os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return nil, cmp.Or(d.check(path), err)
 	}
@@ -111,7 +133,7 @@ func (d Disk) Write(path string, content io.Reader, mode fs.FileMode) error {
 	if err := d.mkdirAll(filepath.Dir(path)); err != nil {
 		return err
 	}
-	file, err := d.files().OpenFile(d.name(path), os.O_CREATE|os.O_TRUNC|os.O_WRONLY|syscall.O_NONBLOCK, mode)
+	file, err := d.files.OpenFile(d.name(path), os.O_CREATE|os.O_TRUNC|os.O_WRONLY|syscall.O_NONBLOCK, mode)
 	if err != nil {
 		return err
 	}
@@ -119,17 +141,17 @@ func (d Disk) Write(path string, content io.Reader, mode fs.FileMode) error {
 	return errors.Join(err, file.Close())
 }
 
-func (d Disk) mkdirAll(path string) error { return d.files().MkdirAll(d.name(path), 0o755) }
+func (d Disk) mkdirAll(path string) error { return d.files.MkdirAll(d.name(path), 0o755) }
 
 // Walk works like filepath.WalkDir.
 func (d Disk) Walk(folder string, visit fs.WalkDirFunc) error {
-	if d.Root == nil {
+	if d.root == nil {
 		return filepath.WalkDir(folder, visit)
 	}
 	if err := d.check(folder); err != nil {
 		return err
 	}
-	return fs.WalkDir(d.Root.FS(), d.name(folder), func(name string, entry fs.DirEntry, err error) error {
-		return visit(filepath.Join(d.Root.Name(), name), entry, err)
+	return fs.WalkDir(d.root.FS(), d.name(folder), func(name string, entry fs.DirEntry, err error) error {
+		return visit(filepath.Join(d.root.Name(), name), entry, err)
 	})
 }

@@ -17,10 +17,10 @@ func shared(t *testing.T) (d Disk, folder, host string) {
 	folder, host = filepath.Join(top, "job"), filepath.Join(top, "id_rsa")
 	require.NoError(t, os.Mkdir(folder, 0o755))
 	require.NoError(t, os.WriteFile(host, []byte("private"), 0o600))
-	root, err := os.OpenRoot(folder)
+	d, err := Open(folder)
 	require.NoError(t, err)
-	t.Cleanup(func() { _ = root.Close() })
-	return Disk{root}, folder, host
+	t.Cleanup(d.Close)
+	return d, folder, host
 }
 
 func TestDisk_StaysInTheFolderOfAContainer(t *testing.T) {
@@ -39,12 +39,12 @@ func TestDisk_StaysInTheFolderOfAContainer(t *testing.T) {
 		require.Error(t, err, "read %s", path)
 		require.Error(t, d.Write(path, strings.NewReader("changed"), 0o644), "write %s", path)
 	}
-	require.Error(t, (Disk{}).Copy(folder, d, filepath.Join(folder, "up", "new")))
-	require.ErrorContains(t, (Disk{}).Copy(folder, d, filepath.Dir(host)), "is outside of the job's folder")
-	require.ErrorContains(t, d.Copy(host, Disk{}, t.TempDir()), "is outside of the job's folder")
+	require.Error(t, Host().Copy(folder, d, filepath.Join(folder, "up", "new")))
+	require.ErrorContains(t, Host().Copy(folder, d, filepath.Dir(host)), "is outside of the job's folder")
+	require.ErrorContains(t, d.Copy(host, Host(), t.TempDir()), "is outside of the job's folder")
 	require.Error(t, d.RemoveAll(host))
 	require.False(t, d.IsFolder(filepath.Dir(host)))
-	require.NoError(t, d.Copy(folder, Disk{}, filepath.Join(t.TempDir(), "artifact")), "links are copied as links")
+	require.NoError(t, d.Copy(folder, Host(), filepath.Join(t.TempDir(), "artifact")), "links are copied as links")
 	content, err := os.ReadFile(host)
 	require.NoError(t, err)
 	require.Equal(t, "private", string(content))
@@ -64,7 +64,7 @@ func TestDisk_RefusesPipes(t *testing.T) {
 	d, folder, _ := shared(t)
 	pipe := filepath.Join(folder, "pipe")
 	require.NoError(t, syscall.Mkfifo(pipe, 0o644))
-	for _, on := range []Disk{d, {}} {
+	for _, on := range []Disk{d, Host()} {
 		_, err := on.Read(pipe, 1)
 		require.ErrorContains(t, err, "not a regular file")
 	}

@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // Size returns the number of bytes in the files of a folder.
@@ -24,13 +26,13 @@ func Size(folder string) (bytes int64) {
 
 // TempFile writes a new file that only this user can read, and returns its path. The default folder is os.TempDir.
 func TempFile(folder, prefix string, content []byte) (string, error) {
-	file, err := os.CreateTemp(folder, prefix)
+	file, err := confined.CreateTemp(folder, prefix)
 	if err != nil {
 		return "", err
 	}
 	_, err = file.Write(content)
 	if err = errors.Join(err, file.Close()); err != nil {
-		return "", errors.Join(err, os.Remove(file.Name()))
+		return "", errors.Join(err, confined.Remove(file.Name()))
 	}
 	return file.Name(), nil
 }
@@ -41,20 +43,20 @@ func Replace(file string, content []byte, mode fs.FileMode) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.Remove(temporary) }()
-	if err := os.Chmod(temporary, mode); err != nil {
+	defer func() { _ = confined.Remove(temporary) }()
+	if err := confined.Chmod(temporary, mode); err != nil {
 		return err
 	}
-	return os.Rename(temporary, file)
+	return confined.Rename(temporary, file)
 }
 
 // Publish creates a folder atomically: fill writes its content to a hidden folder in scratch, which must be on the
 // same file system. If the folder exists by then, the error is fs.ErrExist.
 func Publish(folder, scratch string, fill func(part string) error) error {
-	if err := os.MkdirAll(filepath.Dir(folder), 0o755); err != nil {
+	if err := confined.MkdirAll(filepath.Dir(folder), 0o755); err != nil {
 		return err
 	}
-	part, err := os.MkdirTemp(scratch, ".part-")
+	part, err := confined.MkdirTemp(scratch, ".part-")
 	if err != nil {
 		return err
 	}
@@ -62,12 +64,12 @@ func Publish(folder, scratch string, fill func(part string) error) error {
 	if err := fill(part); err != nil {
 		return err
 	}
-	return os.Rename(part, folder)
+	return confined.Rename(part, folder)
 }
 
 // Lock creates a file if there is none, and locks it until it is closed. how has the flags of flock(2).
 func Lock(name string, how int) (*os.File, error) {
-	file, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
+	file, err := confined.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, err
 	}
@@ -79,14 +81,14 @@ func Lock(name string, how int) (*os.File, error) {
 
 // RemoveAll deletes a folder even if it contains read-only folders, such as Go's module cache.
 func RemoveAll(folder string) error {
-	if err := os.RemoveAll(folder); err == nil {
+	if err := confined.RemoveAll(folder); err == nil {
 		return nil
 	}
 	_ = filepath.WalkDir(folder, func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.IsDir() {
-			_ = os.Chmod(path, 0o700) // if it fails, the second attempt returns an error
+			_ = confined.Chmod(path, 0o700) // if it fails, the second attempt returns an error
 		}
 		return nil
 	})
-	return os.RemoveAll(folder)
+	return confined.RemoveAll(folder)
 }

@@ -10,11 +10,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // Snapshot is a copy of the repository at the beginning of a run.
@@ -28,7 +30,7 @@ type Snapshot struct {
 // Take copies the repository's files to a new folder. Later edits do not affect the run.
 func Take(ctx context.Context, repo, folder string) (*Snapshot, error) {
 	s := &Snapshot{folder: folder}
-	if err := os.MkdirAll(s.tree(), 0o700); err != nil {
+	if err := confined.MkdirAll(s.tree(), 0o700); err != nil {
 		return nil, fmt.Errorf("create a folder for the run's files: %w", err)
 	}
 	if err := s.clone(ctx, repo); err != nil {
@@ -58,8 +60,13 @@ func Take(ctx context.Context, repo, folder string) (*Snapshot, error) {
 func (s *Snapshot) tree() string { return filepath.Join(s.folder, "tree") }
 func (s *Snapshot) git() string  { return filepath.Join(s.folder, "clone", ".git") }
 
-// Path returns the path of a file of the repository. The name cannot lead out of it.
-func (s *Snapshot) Path(name string) string { return filepath.Join(s.tree(), filepath.Join("/", name)) }
+// Copy copies a file or a folder of the repository to a disk. Neither the name nor a link can lead out of it.
+func (s *Snapshot) Copy(name string, out Disk, to string) error {
+	return CopyFrom(s.tree(), filepath.Join("/", name), out, to)
+}
+
+// login matches the user and the password in the address of a remote. Either can be a token.
+var login = regexp.MustCompile(`(?i)^(https?://)[^/]*@`)
 
 // clone creates the snapshot's git folder. It shares the objects of the repository.
 func (s *Snapshot) clone(ctx context.Context, repo string) error {
@@ -80,16 +87,17 @@ func (s *Snapshot) clone(ctx context.Context, repo string) error {
 		return fmt.Errorf("copy git's index: %w", err)
 	}
 	if origin, err := Git(ctx, repo, "config", "--get", "remote.origin.url"); err == nil {
-		_, err = Git(ctx, repo, "--git-dir", s.git(), "config", "remote.origin.url", origin)
+		_, err = Git(ctx, repo, "--git-dir", s.git(), "config", "remote.origin.url", login.ReplaceAllString(origin, "$1"))
 		return err
 	}
 	return nil
 }
 
 // Checkout copies the wanted files into a folder with its own git folder. The other tracked files
-// are marked in git's index, so that they do not appear as deleted.
+// are marked in git's index, so that they do not appear as deleted. It follows links on the way to the
+// folder, so no container may be able to change that.
 func (s *Snapshot) Checkout(ctx context.Context, folder string, wanted func(name string) bool) error {
-	if err := os.RemoveAll(filepath.Join(folder, ".git")); err != nil {
+	if err := confined.RemoveAll(filepath.Join(folder, ".git")); err != nil {
 		return err
 	}
 	if err := Copy(s.git(), filepath.Join(folder, ".git")); err != nil {
@@ -109,7 +117,7 @@ func (s *Snapshot) Checkout(ctx context.Context, folder string, wanted func(name
 		}
 	}
 	for _, name := range s.Submodules {
-		if err := os.MkdirAll(filepath.Join(folder, name), 0o755); err != nil {
+		if err := confined.MkdirAll(filepath.Join(folder, name), 0o755); err != nil {
 			return err
 		}
 	}
@@ -138,7 +146,7 @@ func MakeShallow(ctx context.Context, folder, commit string, tags bool) error {
 			return err
 		}
 	}
-	return os.WriteFile(filepath.Join(folder, ".git", "shallow"), []byte(commit+"\n"), 0o644)
+	return confined.WriteFile(filepath.Join(folder, ".git", "shallow"), []byte(commit+"\n"), 0o644)
 }
 
 // markSkipped sets git's skip-worktree flag on the tracked ones of the files.

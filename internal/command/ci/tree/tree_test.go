@@ -143,7 +143,7 @@ func TestTake_WorksIfAFileHasReplacedAFolder(t *testing.T) {
 	put(t, repo, "dir", "now a file")
 	s, err := Take(t.Context(), repo, filepath.Join(t.TempDir(), "snapshot"))
 	require.NoError(t, err)
-	require.FileExists(t, s.Path("dir"))
+	require.FileExists(t, filepath.Join(s.tree(), "dir"))
 }
 
 // git still lists dir/staged. Through the link, the file and its copy have the same path.
@@ -175,7 +175,7 @@ func TestTake_LeavesNestedRepositoriesEmpty(t *testing.T) {
 	s, err := Take(t.Context(), repo, filepath.Join(t.TempDir(), "snapshot"))
 	require.NoError(t, err)
 	require.Equal(t, []string{"nested"}, s.Submodules)
-	require.NoFileExists(t, s.Path("nested/file"))
+	require.NoFileExists(t, filepath.Join(s.tree(), "nested/file"))
 }
 
 func TestTake_WorksWithoutACommit(t *testing.T) {
