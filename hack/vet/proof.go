@@ -32,7 +32,7 @@ var powers = []power{
 		uses:  regexp.MustCompile(`/v1alpha4\.Mount$`),
 		texts: regexp.MustCompile(`^--(volume|mount|privileged)(=|$)`),
 		folders: `host/cluster host/datadir host/snapshotstore host/images/bake host/noregistry host/engine
-			command/backup/scratch command/doctor/platform command/ci/runner command/ci/services`,
+			command/backup/scratch command/doctor/platform command/ci/containers`,
 		advice: "a folder is mounted by a consent.Path in cluster.Share, and data by a datadir.Place",
 	},
 	{
@@ -44,7 +44,7 @@ var powers = []power{
 		uses: regexp.MustCompile(`/host/confined\.(ReadOwn|OpenOwn|Trust|SetGate)$`),
 		folders: `host/confined host/consent host/project. host/project/detect host/datadir host/snapshotstore host/secrets
 			host/render host/initdb host/githook host/workspace host/images. host/images/build command/backup
-			command/snapshot command/dev/jvm`,
+			command/snapshot command/dev/jvm command/ci/cache command/ci/tree`,
 		advice: "a file that a project names is read by confined.ReadFile, which asks for consent",
 	},
 	{
@@ -65,7 +65,7 @@ var powers = []power{
 	{
 		uses: regexp.MustCompile(`/host/engine\.Engine\.Remove$`),
 		folders: `host/engine host/cluster host/snapshotstore host/images host/volumes host/noregistry command/backup/scratch
-			command/doctor/platform command/lifecycle/cleanup command/ci/runner command/ci/services`,
+			command/doctor/platform command/lifecycle/cleanup command/ci/containers command/ci/runner command/ci/services`,
 		advice: "a container with the name of a cluster is removed by cluster.Owned",
 	},
 }

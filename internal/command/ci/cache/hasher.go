@@ -112,7 +112,7 @@ func (h *hasher) sum(name string, s stamp, stable bool) (string, error) {
 }
 
 func fileSum(name string) (string, error) {
-	file, err := confined.Open(name)
+	file, err := confined.OpenOwn(name)
 	if err != nil {
 		return "", err
 	}

@@ -111,7 +111,7 @@ func fileFacts(info fs.FileInfo) string {
 // machine describes the operating system and this program. The program counts by its content,
 // because a rebuild without changes gives the file a new time.
 func machine(h *hasher) string {
-	release, _ := confined.ReadFile("/etc/os-release") // does not exist on macOS
+	release, _ := confined.ReadOwn("/etc/os-release") // does not exist on macOS
 	facts := strings.TrimSpace(string(release))
 	if info, err := os.Stat(self()); err == nil {
 		if sum, err := h.content(self(), stampOf(info)); err == nil {

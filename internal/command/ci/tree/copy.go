@@ -51,7 +51,7 @@ func copyContent(from, to string, mode fs.FileMode) error {
 		}
 		return confined.Symlink(target, to)
 	}
-	source, err := confined.Open(from)
+	source, err := confined.OpenOwn(from)
 	if err != nil {
 		return err
 	}
