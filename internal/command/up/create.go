@@ -22,7 +22,7 @@ func (s *Start) deleteOldCluster(ctx context.Context) error {
 	return s.cluster.Delete(ctx)
 }
 
-// reserveNames checks that nothing has taken the names of the new cluster during the builds.
+// reserveNames checks that nothing has taken the names of the new cluster: before the builds, and after them.
 func (s *Start) reserveNames(ctx context.Context) error { return s.cluster.Reserve(ctx) }
 
 // createCluster creates the cluster. The operator is installed as soon as the API responds, while kind still sets up

@@ -23,6 +23,7 @@ func steps() []step {
 		{name: "preflight", run: (*Start).checkHost},
 		{run: (*Start).openData},
 		{run: (*Start).checkUnfinished},
+		{when: (*Start).isNew, run: (*Start).reserveNames},
 
 		// An existing cluster is started and updated. Otherwise there is a new one.
 		{when: (*Start).continues, run: (*Start).checkPlace},

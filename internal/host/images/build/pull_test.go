@@ -58,7 +58,9 @@ func ensureWith(t *testing.T, cases string, app project.App) (calls string, err 
 	t.Helper()
 	e := enginetest.New(t, "docker", cases)
 	e.Architecture = "arm64"
-	b := &Builder{Root: checkout, Engine: e.Engine, Progress: progress.New(io.Discard, progress.Style{})}
+	b := &Builder{
+		Root: checkout, Engine: e.Engine, Progress: progress.New(io.Discard, progress.Style{}), Grant: consent.Typed("/"),
+	}
 	app.Name, app.Container = "web", &project.Container{}
 	_, err = b.Ensure(t.Context(), app)
 	return e.Calls(), err

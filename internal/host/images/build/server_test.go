@@ -89,7 +89,8 @@ func TestServerRecipe_BuildsAssetsWithNode(t *testing.T) {
 	root := folder(t, map[string]string{
 		"composer.json": "{}", "public/index.php": "", "package.json": `{"scripts": {"build": "vite build"}}`,
 	})
-	w, err := (&Builder{Root: checkout}).recipe(project.App{Name: "shop", Path: root}, project.KindPHP)
+	w, err := (&Builder{Root: checkout, Grant: consent.Typed(root)}).
+		recipe(project.App{Name: "shop", Path: root}, project.KindPHP)
 	require.NoError(t, err)
 	require.Equal(t, "npm run build", w.image.Args["ASSETS_BUILD"])
 	require.Contains(t, w.image.Files, ".pawskind-build/manifests/package.json")
@@ -98,7 +99,7 @@ func TestServerRecipe_BuildsAssetsWithNode(t *testing.T) {
 
 func TestServerRecipe_SaysWhatIsMissing(t *testing.T) {
 	app := project.App{Name: "shop", Path: folder(t, map[string]string{"requirements.txt": ""})}
-	_, err := (&Builder{Root: checkout}).recipe(app, project.KindPython)
+	_, err := (&Builder{Root: checkout, Grant: consent.Typed("/")}).recipe(app, project.KindPython)
 	require.ErrorContains(t, err, "found no python server in the sources of app shop | Set command for shop")
 }
 
