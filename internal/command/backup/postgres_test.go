@@ -34,7 +34,8 @@ func TestPostgres_ReplacesDatabasesOrLeavesThem(t *testing.T) {
 	s.user, s.database = "app", long
 	s.sql("postgres", "CREATE ROLE app LOGIN", "CREATE DATABASE "+long+" OWNER app",
 		"ALTER ROLE app IN DATABASE "+long+" SET search_path = here", "CREATE TABLE version AS SELECT 'old' AS name",
-		"CREATE ROLE "+pgtools.Restorer+" SUPERUSER", `CREATE DATABASE "pawskind~new~1" IS_TEMPLATE true`) // of a killed restore
+		"CREATE ROLE "+pgtools.Restorer+" SUPERUSER",
+		`CREATE DATABASE "pawskind~new~1" IS_TEMPLATE true`) // of a killed restore
 	s.sql("pawskind~new~1", "SET ROLE "+pgtools.Restorer, "CREATE TABLE t (n int)")
 	s.sql(long, "CREATE TABLE version AS SELECT 'old' AS name",
 		"CREATE SUBSCRIPTION s CONNECTION 'dbname=x' PUBLICATION p WITH (connect = false)")

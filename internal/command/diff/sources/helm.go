@@ -15,7 +15,7 @@ import (
 	"github.com/paws360/pawskind/internal/budget"
 )
 
-// readerLimits starts a program with the limits of a reader. A system that lacks a limit, or has a lower one, refuses it.
+// readerLimits starts a program with the limits of a reader. A system without one, or with a lower one, refuses it.
 var readerLimits = fmt.Sprintf(`ulimit -t %.0f 2>/dev/null; ulimit -d %d 2>/dev/null; exec "$@"`,
 	budget.MaxCPU.Seconds(), budget.MaxMemory>>10)
 
