@@ -58,7 +58,7 @@ var powers = []power{
 		advice:  "a cluster is changed by a cluster.Owned",
 	},
 	{
-		uses:    regexp.MustCompile(`/host/datadir\.(Delete|Swap)$`),
+		uses:    regexp.MustCompile(`/host/datadir\.Delete$`),
 		folders: `host/datadir command/doctor/platform command/lifecycle/remove`,
 		advice:  "data is changed by a datadir.Place",
 	},

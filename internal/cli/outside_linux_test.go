@@ -87,6 +87,10 @@ var uses = map[string]use{
 		"compose.yaml": "include: [{path: inner.yaml, env_file: inner.env}]\n" + plainService,
 		"inner.env":    "FILE='PATH'", "inner.yaml": "include: ['${FILE:-own.yaml}']",
 	}},
+	"home folder of an extended file": {"compose.yaml", map[string]string{
+		"compose.yaml": "services: {web: {extends: {service: a, file: a.yaml}}}",
+		"a.yaml":       "services: {a: {extends: {service: other, file: ~/../outside/compose.yaml}}}",
+	}},
 	"version of a workflow": {"env", map[string]string{".github/workflows/ci.yml": "on: push\njobs: {a: {runs-on: " +
 		"ubuntu-latest, steps: [{uses: actions/setup-node@v4, with: {node-version-file: 'PATH'}}]}}"}},
 	"folder that a recipe finds": {".", map[string]string{

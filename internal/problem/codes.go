@@ -24,6 +24,7 @@ const (
 	ComposeInvalid     Code = "ERR_CONFIG_010"
 	NoApplication      Code = "ERR_CONFIG_011"
 	NotGiven           Code = "ERR_CONFIG_013"
+	DataUnclaimed      Code = "ERR_CONFIG_014"
 
 	RelayFailed Code = "ERR_DEV_001"
 	DevFailed   Code = "ERR_DEV_002"

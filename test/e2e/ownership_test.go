@@ -50,7 +50,9 @@ func TestDeletingCommands_LeaveWhatIsAnothers(t *testing.T) {
 	}
 	engineDoes(t, "create", "--name", cluster.ControlPlane(name), "--label", "io.x-k8s.kind.cluster="+name,
 		"--volume", "/var", image, "true")
-	data := t.TempDir()
+	owner := project.Resolve(t.TempDir())
+	data := filepath.Join(owner, ".local/data")
+	require.NoError(t, os.CopyFS(owner, fstest.MapFS{".local/secrets.env": {}}))
 	require.NoError(t, os.CopyFS(data, fstest.MapFS{
 		name + "/.pawskind": {}, name + "/paws360/data-patroni-1/marker": {}, ".snapshots/" + name + "/.saving/marker": {},
 		".snapshots/" + name + "/morning/snapshot.json": {Data: []byte(`{"name": "morning", "bytes": 1}`)},
@@ -85,7 +87,7 @@ func TestDeletingCommands_LeaveWhatIsAnothers(t *testing.T) {
 	}
 	runAll("the kind cluster " + name + " was not created by pawskind")
 	engineDoes(t, "rm", "--volumes", cluster.ControlPlane(name))
-	runAll("a checkout with other passwords", "--set", "dataDir="+data)
+	runAll("the checkout in "+owner, "--set", "dataDir="+data)
 	runAll("the container " + name + "-volumes-in-use belongs to another project")
 }
 

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/fault"
 )
@@ -80,6 +81,7 @@ func (s *Server) act(w http.ResponseWriter, request *http.Request) {
 		return
 	}
 	command := s.command(context.WithoutCancel(request.Context()), append(arguments, "--yes", "--no-symbols")...)
+	command.Env = append(command.Environ(), consent.Unattended+"=1") // the click agrees to the action only
 	out, in := io.Pipe()
 	command.Stdout, command.Stderr = in, in
 	if err := command.Start(); err != nil {

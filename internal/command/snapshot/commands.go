@@ -9,6 +9,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
@@ -61,6 +62,9 @@ func Save(ctx context.Context, w *workspace.Workspace, user workspace.User, name
 // Restore puts the data of a snapshot in the place of the present data, which it keeps as another snapshot, and starts
 // the stack. Without a name, it takes the newest snapshot that was saved.
 func Restore(ctx context.Context, w *workspace.Workspace, user up.User, name string) error {
+	if err := datadir.Claim(w.Config, user.ConfirmLoss); err != nil {
+		return err
+	}
 	k := Keeper{w}
 	one, err := k.Find(name)
 	if err != nil {

@@ -94,7 +94,7 @@ func (refusing) ConfirmLoss(string) error { return errRefused }
 func TestRestore_ChangesNothingWithoutConsent(t *testing.T) {
 	k := withSnapshots(t, "saved")
 	present := filepath.Join(k.Config.ClusterData(), "shop")
-	require.NoError(t, os.MkdirAll(present, 0o755))
+	require.NoError(t, os.CopyFS(k.Config.ClusterData(), fstest.MapFS{datadir.Mark: {}, "shop/data-a": {}}))
 	require.ErrorIs(t, Restore(t.Context(), k.Workspace, refusing{}, "saved"), errRefused)
 	require.ErrorContains(t, Undo(t.Context(), k.Workspace, refusing{}), "no restore has replaced data")
 	require.DirExists(t, present)

@@ -27,8 +27,8 @@ func (s *Start) findCluster(ctx context.Context) (err error) {
 	return err
 }
 
-// checkPlace finds out whether an existing cluster mounts another folder than that of the data. It must not start then:
-// the engine would create an empty one.
+// checkPlace finds out whether an existing cluster mounts other folders than it should. It must not start then: the
+// engine would create an empty one, or follow a link.
 func (s *Start) checkPlace(context.Context) (err error) {
 	before, now := s.cluster.Elsewhere, s.Config.ClusterData()
 	switch {
@@ -37,6 +37,8 @@ func (s *Start) checkPlace(context.Context) (err error) {
 			Do("Set dataDir back, or run pawskind down and move the data")
 	case before != "":
 		s.outdated, err = s.recreate("was created for the data in " + before)
+	case s.cluster.Relinked() != "":
+		s.outdated, err = s.recreate("mounts " + s.cluster.Relinked() + ", which is a link now")
 	case !confined.Exists(now):
 		s.outdated = "has lost its data"
 		s.Clear()

@@ -98,3 +98,28 @@ func TestDesired_GivesNoServiceThePasswords(t *testing.T) {
 		require.ErrorContains(t, err, "the passwords of pawskind")
 	}
 }
+
+func TestPreview_HidesTheLocalFolderOfAnotherProject(t *testing.T) {
+	c := newClone(t, map[string]string{
+		"compose.yaml": web("volumes: ['..:/all', '../other/.local/data:/a', '../other/.local:/b']"), "../.git/HEAD": "",
+		"../other/.local/secrets.env": "A=1", "../other/.local/data/pawskind/a": "",
+	})
+	require.NoError(t, project.At(filepath.Dir(c.root)+"/other").Known().Remember())
+	p := c.preview()
+	require.Contains(t, string(p.YAML), "path: /all/other/.local\n", "it is covered")
+	require.Len(t, p.Notes, 2)
+	c.write(map[string]string{"compose.yaml": web("env_file: ../other/.local/secrets.env")})
+	require.ErrorContains(t, c.open(nil).Config.Unread, "the passwords of pawskind")
+}
+
+// up --copy-data reads the main worktree in between.
+func TestDesired_AsksNothingAfterAnotherProjectWasRead(t *testing.T) {
+	c := newClone(t, map[string]string{
+		project.File: "environment: env.yaml", "env.yaml": "apiVersion: paws360.io/v1alpha1\nkind: PawsEnvironment",
+		"../other/.local/ports/pawskind.json": "{}",
+	})
+	w := c.open(nil)
+	clone{t, filepath.Dir(c.root) + "/other", c.home}.open(nil)
+	_, err := w.Desired()
+	require.NoError(t, err)
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/composebridge"
 	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -74,6 +75,9 @@ func Up(ctx context.Context, w *workspace.Workspace, user User, o Options) error
 		return err
 	}
 	defer unlock()
+	if err := datadir.Claim(w.Config, user.ConfirmLoss); err != nil {
+		return err
+	}
 	env, err := w.AskToRead(ctx, user.ConfirmLoss)
 	if err != nil {
 		return err

@@ -38,6 +38,9 @@ type Node struct {
 	State string `json:"state"`
 }
 
+// IsStopped reports whether the node is neither running nor paused.
+func (n Node) IsStopped() bool { return n.State != Running && n.State != Paused }
+
 // Names returns the names of the nodes.
 func Names(nodes []Node) []string {
 	names := make([]string, 0, len(nodes))

@@ -2,6 +2,9 @@
 package cluster
 
 import (
+	"crypto/sha256"
+	"fmt"
+
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
 
 	"github.com/paws360/pawskind/internal/host/consent"
@@ -17,6 +20,11 @@ const MountsPath = "/var/local/pawskind-mounts"
 type Mount struct {
 	Host, Node string
 	ReadOnly   bool `json:",omitempty"`
+}
+
+// MountOf returns the mount of a folder without links. Its place in the nodes has a digest of the path.
+func MountOf(folder string) Mount {
+	return Mount{Host: folder, Node: fmt.Sprintf("%s/%.5x", MountsPath, sha256.Sum256([]byte(folder)))}
 }
 
 // Share is a folder of the developer's machine that a new cluster mounts, with the mode that the user has agreed to.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // kind gives its nodes no labels, so further mounts of the data say whose they are. Engines report a destination as it
@@ -23,6 +25,8 @@ type Marks struct {
 	Data string
 	// reported is set if Data is the path that the engine reports, as for the first releases.
 	reported bool
+	// Relinked is a mounted folder of this machine whose path has a link by now. A start of the nodes would follow it.
+	Relinked string
 }
 
 // Marks returns the marks that all nodes have.
@@ -52,6 +56,13 @@ func marksOf(mounts string) (m Marks) {
 		}
 		if id, found := strings.CutPrefix(destination, checkoutPath); found {
 			m.Checkout = id
+		}
+		// A virtual machine adds a prefix to the source.
+		for folder := from; strings.HasPrefix(destination, MountsPath+"/") && strings.HasPrefix(folder, "/"); {
+			if MountOf(folder).Node == destination && project.Resolve(folder) != folder {
+				m.Relinked = max(m.Relinked, folder)
+			}
+			folder = strings.TrimLeftFunc(folder[1:], func(r rune) bool { return r != '/' })
 		}
 		if destination == DataPath {
 			source = from

@@ -135,7 +135,9 @@ func (o *Owned) recheck(ctx context.Context) ([]Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m := now.proven; len(now.Found) > 0 && m != o.proven && (m.Checkout == "" || m.Checkout != o.checkout) {
+	m := now.proven
+	m.Relinked = o.proven.Relinked
+	if len(now.Found) > 0 && m != o.proven && (m.Checkout == "" || m.Checkout != o.checkout) {
 		return nil, problem.New(problem.OtherProject, "the cluster %s belongs to another project: %s", o.Name, m.Data)
 	}
 	return now.Found, nil
@@ -190,11 +192,19 @@ func (o *Owned) covers(checkout string) bool {
 	return isOfUser(checkout) && (o.ofUser || !exists)
 }
 
-// Start starts stopped nodes and resumes paused ones. It refuses nodes that would mount the folder from before a move.
+// Relinked returns a mounted folder whose path has got a link since the nodes were created, or "".
+func (o *Owned) Relinked() string { return o.proven.Relinked }
+
+// Start starts stopped nodes and resumes paused ones. The engine mounts their folders again, so it refuses nodes that
+// would get the path from before a move, or the target of a link that nobody has agreed to.
 func (o *Owned) Start(ctx context.Context, nodes []Node) error {
-	isStopped := func(n Node) bool { return n.State != Running && n.State != Paused }
-	if o.Elsewhere != "" && slices.ContainsFunc(nodes, isStopped) {
+	starts := slices.ContainsFunc(nodes, Node.IsStopped)
+	switch {
+	case starts && o.Elsewhere != "":
 		return problem.New(problem.ClusterNotStarted, "the cluster %s was created for the data in %s", o.Name, o.Elsewhere).
+			Do("Run pawskind up")
+	case starts && o.Relinked() != "":
+		return problem.New(problem.ClusterNotStarted, "the cluster %s mounts %s, which is a link now", o.Name, o.Relinked()).
 			Do("Run pawskind up")
 	}
 	return o.unproven.Start(ctx, nodes)

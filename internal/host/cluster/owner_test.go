@@ -130,3 +130,18 @@ func TestDelete_LeavesAClusterThatHasTakenTheNameSinceTheCheck(t *testing.T) {
 	require.ErrorContains(t, own.Delete(t.Context()), "belongs to another project")
 	require.NotRegexp(t, `(?m)^rm `, m.fake.Calls())
 }
+
+// The engine resolves the source of a mount at each start.
+func TestStart_RefusesAMountThatHasBecomeALink(t *testing.T) {
+	m, shared := newMachine(t), project.Resolve(t.TempDir())+"/shared"
+	c := m.project(t.TempDir())
+	m.hasNode(DataPath + "\t" + c.ClusterData() + "\n" + MountOf(shared).Node + "\t/host_mnt" + shared + "\n")
+	start := func() error {
+		own, err := m.Own(t.Context(), c)
+		require.NoError(t, err)
+		return own.Start(t.Context(), own.Found)
+	}
+	require.NoError(t, start())
+	require.NoError(t, os.Symlink(t.TempDir(), shared))
+	require.ErrorContains(t, start(), "mounts "+shared+", which is a link now")
+}

@@ -24,7 +24,7 @@ func Check(path string) error {
 	known.Lock()
 	gate := known.gate
 	known.Unlock()
-	if gate == nil || !Exists(path) { // the reader reports a missing one
+	if gate == nil || path == "" || !Exists(path) { // the reader reports a missing one
 		return nil
 	}
 	return gate(path)

@@ -1,10 +1,15 @@
 package consent
 
 import (
+	"os"
 	"slices"
 
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
 )
+
+// Unattended is a variable for commands that pawskind starts with --yes. They get no consent.
+const Unattended = "PAWSKIND_UNATTENDED"
 
 // Question asks the user for what a project wants.
 type Question struct {
@@ -30,6 +35,9 @@ func (q Question) Ask(c *project.Config) (Grant, error) {
 		for _, want := range open {
 			question += "  - " + want.String() + ".\n" // an error has it all in one line
 		}
+		if os.Getenv(Unattended) != "" {
+			return Grant{}, problem.New(problem.NotConfirmed, "%s", question).Do("Run pawskind up in a terminal")
+		}
 		if err := q.Confirm(question + "Agree only if you trust its files. Continue?"); err != nil {
 			return Grant{}, err
 		}
@@ -50,7 +58,7 @@ func Given(c *project.Config) Grant { return grantOf(c, readAnswer(c).Agreed) }
 func grantOf(c *project.Config, agreed []Want) Grant {
 	g := Grant{
 		own: []string{repositoryOf(project.Resolve(c.Root))}, agreed: slices.Clone(agreed),
-		private: c.Private(), local: project.Resolve(c.Local()), config: c,
+		private: c.Private(), config: c,
 	}
 	if c.ByUser("dataDir") || isUsual(c) {
 		g.agreed = append(g.agreed, Want{Kind: Data, What: project.Resolve(c.DataDir)})

@@ -20,8 +20,6 @@ type Grant struct {
 	agreed []Want
 	// private are the data and the passwords of pawskind, which no consent gives.
 	private []string
-	// local is the folder that has them. A build leaves it out, unless it is the context.
-	local string
 	// config is the project, if the user can be asked for more.
 	config *project.Config
 }
@@ -54,8 +52,10 @@ func (g Grant) Path(kind Kind, path string) (Path, error) {
 	if _, err := os.Stat(real); errors.Is(err, syscall.ELOOP) {
 		return Path{}, problem.New(problem.FileFailed, "the links of %s form a loop", path)
 	}
+	isPrivate := slices.ContainsFunc(g.private, within) || project.IsPrivate(real) ||
+		kind == Build && project.IsPrivate(filepath.Join(real, "secrets.env")) // a build leaves that out only below itself
 	switch {
-	case kind != Data && slices.ContainsFunc(g.private, within), kind == Build && real == g.local:
+	case kind != Data && isPrivate:
 		return Path{}, problem.New(problem.NotGiven, "%s has the data or the passwords of pawskind", project.Relative(path))
 	case slices.ContainsFunc(g.own, within), slices.ContainsFunc(g.agreed, want.isIn):
 		return Path{real, kind}, nil

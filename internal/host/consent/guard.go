@@ -24,6 +24,8 @@ var guard struct {
 	// config is the project that was read last, and grant what it may read.
 	config *project.Config
 	grant  Grant
+	// others are those that the command has read before, such as the worktree that gets a copy of the data.
+	others []*project.Config
 	// surveying is set while a project is read without questions. refused are the files that were left out.
 	surveying bool
 	refused   []string
@@ -37,7 +39,7 @@ var surveys sync.Mutex
 func Guard(q Question, words []string) (release func()) {
 	guard.Lock()
 	defer guard.Unlock()
-	guard.question, guard.words, guard.config, guard.refused = q, words, nil, nil
+	guard.question, guard.words, guard.config, guard.others, guard.refused = q, words, nil, nil, nil
 	confined.SetGate(check)
 	return func() {
 		guard.Lock()
@@ -53,6 +55,9 @@ func Survey(c *project.Config, read func()) (refused []string) {
 	defer surveys.Unlock()
 	grant := Given(c)
 	guard.Lock()
+	if guard.question.Confirm != nil && guard.config != nil && guard.config.Root != c.Root {
+		guard.others = append(guard.others, guard.config)
+	}
 	guard.config, guard.grant, guard.surveying, guard.refused = c, grant, true, nil
 	guard.Unlock()
 	defer func() {
@@ -104,6 +109,11 @@ func check(path string) error {
 	grant.own = slices.Concat(grant.own, Typed(free...).own)
 	if _, err = grant.Path(File, path); err == nil {
 		return nil
+	}
+	for _, other := range guard.others {
+		if _, refused := Given(other).Path(File, path); refused == nil && !guard.surveying {
+			return nil
+		}
 	}
 	real := project.Resolve(path)
 	wasRefused := slices.Contains(guard.refused, real)

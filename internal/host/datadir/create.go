@@ -14,7 +14,7 @@ import (
 )
 
 // Mark is the name of a file in every data folder that pawskind created.
-const Mark = ".pawskind"
+const Mark = project.DataMark
 
 // checkMark returns an error if a cluster's data folder exists and was not created by pawskind. It recognizes the
 // folder by Mark, or by the shape files of older versions.
@@ -79,6 +79,7 @@ func createIn(folder, cluster string, volumes []string) error {
 	defer func() { _ = root.Close() }()
 	const text = "pawskind created this folder. 'pawskind reset' deletes it.\n"
 	err = errors.Join(root.Chmod(".", 0o700), root.WriteFile(Mark, []byte(text), 0o600)) // older versions left it open
+	err = errors.Join(err, root.WriteFile(".gitignore", []byte("*\n"), 0o600))           // dataDir can be in the repository
 	for _, volume := range volumes {
 		if err == nil {
 			err = root.MkdirAll(volume, 0o755)

@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -72,4 +73,19 @@ func TestCreate_StaysInTheDataFolder(t *testing.T) {
 	require.ErrorContains(t, Create(c, consent.Grant{}, nil), "you have not agreed")
 	requireMode(t, 0o755, outside+"/bin")
 	require.NoDirExists(t, outside+"/new")
+}
+
+func TestClaim_AsksForDataWhoseCheckoutIsGone(t *testing.T) {
+	c := newProject(t)
+	c.DataDir = t.TempDir()
+	require.NoError(t, Create(c, consent.Typed(c.DataDir), nil))
+	require.NoError(t, os.RemoveAll(c.Local())) // as git clean does
+	require.ErrorContains(t, Claim(c, errors.New), "which was moved or deleted. This checkout will take it over")
+	require.Error(t, Check(c))
+	require.NoError(t, Claim(c, func(string) error { return nil }))
+	require.NoError(t, Claim(c, errors.New))
+
+	other := load(t, t.TempDir())
+	other.DataDir = c.DataDir
+	require.ErrorContains(t, Claim(other, func(string) error { return nil }), "belongs to another project")
 }

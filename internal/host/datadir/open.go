@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +18,32 @@ func Check(c *project.Config) error {
 		return err
 	}
 	return c.CheckDataOwner()
+}
+
+// Claim is Check, but takes over data whose owner is gone or unknown, if the user agrees.
+func Claim(c *project.Config, confirm func(question string) error) error {
+	err := Check(c)
+	var m marker
+	_, _ = readJSON(filepath.Join(c.DataDir, markerFile), &m) // Open reports an error
+	token, lost := volumeToken(m.Volume), false
+	if original, isCopy := token.Original(c.DataDir, m.Folder); isCopy && original.Gone {
+		lost, err = true, cmp.Or(err, error(c.Unclaimed(original.Folder)))
+	}
+	p, isProblem := errors.AsType[*problem.Problem](err)
+	if !isProblem || p.Code != problem.DataUnclaimed {
+		return err
+	}
+	const question = "%s. This checkout will take it over, and can then change or delete it. " +
+		"To leave it alone, choose another name. Continue?"
+	if err := confirm(fmt.Sprintf(question, "T"+p.What[1:])); err != nil {
+		return err
+	}
+	if lost {
+		if err := token.Hold(c.DataDir); err != nil {
+			return problem.New(problem.FileFailed, "cannot write %s", token.Register()).Because(err)
+		}
+	}
+	return c.KeepDataOwner()
 }
 
 // Open returns the place of a project's data, if that is its own. It adopts the data of earlier releases, and completes
@@ -53,6 +80,9 @@ func (p *Place) openVolume(ctx context.Context) error {
 	}
 	token := volumeToken(m.Volume)
 	if original, isCopy := token.Original(p.Folder, m.Folder); isCopy {
+		if original.Gone {
+			return p.config.Unclaimed(original.Folder)
+		}
 		refusal := problem.New(problem.DataVolumeUnusable, "%s is a copy of %s, and its data belongs to the original",
 			p.Folder, original.Folder)
 		if original.Unreachable {

@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -102,6 +103,9 @@ func TestOpen_FollowsAMovedProjectAndRefusesACopy(t *testing.T) {
 	require.ErrorContains(t, err, "is a copy of "+p.Folder)
 
 	require.NoError(t, os.Rename(p.config.Root, moved))
+	_, err = Open(t.Context(), p.Engine, load(t, copied))
+	require.ErrorContains(t, err, "which was moved or deleted", "the copy runs before the original")
+	require.ErrorContains(t, Claim(load(t, copied), errors.New), "will take it over")
 	require.NoError(t, os.WriteFile(volume+".label", []byte(p.Volume+"\t"+p.Folder+"\n"), 0o644))
 	there, err := Open(t.Context(), p.Engine, load(t, moved))
 	require.NoError(t, err)

@@ -2,6 +2,7 @@ package project
 
 import (
 	"crypto/rand"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -20,8 +21,9 @@ type checkoutState struct {
 	ID string `json:"id"`
 	// Folder is where the file was written. It differs after the project was moved or copied.
 	Folder string `json:"folder"`
-	// Copied is set if the local folder began as a copy, so that its passwords prove nothing.
-	Copied bool `json:"copied,omitempty"`
+	// Copied is set if the local folder began as a copy, and Earlier if an earlier release has put passwords there.
+	Copied  bool `json:"copied,omitempty"`
+	Earlier bool `json:"earlier,omitempty"`
 	// Worktree is the name of a linked worktree's cluster, if another environment had the usual one.
 	Worktree string `json:"worktree,omitempty"`
 	// Data is the data folder with its disk, if it is outside of the project.
@@ -44,12 +46,23 @@ func (c *Config) ID() string { return c.checkout().ID }
 // checkout reads the file of the checkout.
 func (c *Config) checkout() (own checkoutState) {
 	if readJSON(filepath.Join(c.Local(), checkoutFile), &own) != nil || !checkoutID.MatchString(own.ID) {
-		return checkoutState{Copied: c.hasSecretsOfFirst()}
+		return checkoutState{Copied: c.hasSecretsOfFirst(), Earlier: c.hasOwnSecrets()}
 	}
-	if _, isCopy := CheckoutToken(own.ID).Original(c.Root, own.Folder); isCopy {
+	if _, isCopy := CheckoutToken(own.ID).Original(c.localOwner(), own.Folder); isCopy {
 		return checkoutState{Copied: true}
 	}
 	return own
+}
+
+// localOwner returns the project's folder, or that of the main worktree if the user has linked .local to that one's.
+// Such worktrees are one checkout with several names.
+func (c *Config) localOwner() string {
+	if _, err := os.Readlink(c.Local()); err == nil {
+		if w := findWorktree(c.Root); w != nil && w.First != "" && SameFolder(At(w.First).Local(), c.Local()) {
+			return w.First
+		}
+	}
+	return c.Root
 }
 
 // keepID gives the checkout an ID if it has none, and notes where it is.
@@ -63,16 +76,16 @@ func (c *Config) keepID() error {
 	file := filepath.Join(c.Local(), checkoutFile)
 	var written checkoutState
 	_ = readJSON(file, &written) // there is none at first
-	own := c.checkout()
+	own, root := c.checkout(), c.localOwner()
 	if own.ID == "" {
 		h, found := CheckoutToken(written.ID).Holder(written.Folder)
-		if found && !SameFolder(h.Folder, c.Root) && SameFolder(filepath.Join(h.Folder, LocalFolder), c.Local()) {
+		if found && !SameFolder(h.Folder, root) && SameFolder(filepath.Join(h.Folder, LocalFolder), c.Local()) {
 			return problem.New(problem.OtherProject, "%s is also the local folder of %s", c.Local(), h.Folder).
-				Do("Remove the link %s, so that this checkout gets its own", c.Local())
+				Do("Remove the one that is a link, so that each checkout has its own")
 		}
 		own.ID = strings.ToLower(rand.Text())
 	}
-	own.Folder = Resolve(c.Root)
+	own.Folder = Resolve(root)
 	if c.Worktree != nil && c.Name != c.Worktree.clusterName(c.Project) {
 		own.Worktree = c.Name
 	}
@@ -84,6 +97,6 @@ func (c *Config) keepID() error {
 			return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 		}
 	}
-	_ = CheckoutToken(own.ID).Hold(c.Root) // without the register, the file tells a copy from its original
+	_ = CheckoutToken(own.ID).Hold(root) // without the register, the file tells a copy from its original
 	return nil
 }

@@ -61,7 +61,9 @@ func TestID_FollowsAMoveButNoCopy(t *testing.T) {
 	copyFolder(t, top+"/shop", top+"/early")
 	copyFolder(t, top+"/shop", top+"/late")
 	require.NotEqual(t, id, prepared(t, top+"/early", nil).ID())
+	copyFolder(t, top+"/shop", top+"/first")
 	require.NoError(t, os.Rename(top+"/shop", top+"/moved"))
+	require.NotEqual(t, id, prepared(t, top+"/first", nil).ID(), "it runs before the original")
 	require.Equal(t, id, prepared(t, top+"/moved", nil).ID())
 	require.NotEqual(t, id, prepared(t, top+"/late", nil).ID(), "its original is elsewhere by now")
 
@@ -99,11 +101,16 @@ func TestCheckDataOwner_InASharedFolder(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			top := newMachine(t)
 			shared := map[string]string{"dataDir": top + "/data"}
-			first := withData(t, prepared(t, top+"/shop", shared), hasOwner)
+			first, err := Load(top+"/shop", nil, shared)
+			require.NoError(t, err)
+			require.NoError(t, withData(t, first, hasOwner).Prepare())
 			require.NoError(t, first.CheckDataOwner())
-			require.ErrorContains(t, prepared(t, top+"/clone", shared).CheckDataOwner(), "belongs to another project")
+			refusal := map[bool]string{true: "belongs to another project", false: "is not known to be"}[hasOwner]
+			clone := prepared(t, top+"/clone", shared)
+			require.NoError(t, os.WriteFile(clone.SecretsFile(), nil, 0o600)) // of a start with another dataDir
+			require.ErrorContains(t, clone.CheckDataOwner(), refusal)
 			copyFolder(t, top+"/shop", top+"/copy")
-			require.ErrorContains(t, prepared(t, top+"/copy", shared).CheckDataOwner(), "belongs to another project")
+			require.ErrorContains(t, prepared(t, top+"/copy", shared).CheckDataOwner(), refusal)
 			shared["name"] = "other"
 			require.NoError(t, prepared(t, top+"/clone", shared).CheckDataOwner(), "as the error advises")
 
@@ -127,6 +134,14 @@ func TestCheckDataOwner_RefusesAnEarlierCopy(t *testing.T) {
 	copyFolder(t, top+"/shop", top+"/copy")
 	require.ErrorContains(t, load("/copy").CheckDataOwner(), "the checkout in "+top+"/shop")
 	require.NoError(t, load("/shop").CheckDataOwner())
+}
+
+func TestCheckDataOwner_RefusesTheLocalFolderOfAnEarlierRelease(t *testing.T) {
+	top := newMachine(t)
+	withData(t, At(top+"/shop"), false)
+	other := withData(t, At(top+"/other"), false)
+	other.DataDir = top + "/shop/.local/data"
+	require.ErrorContains(t, other.CheckDataOwner(), "the checkout in "+top+"/shop")
 }
 
 func TestCheckDataOwner_AcceptsACopyOfTheData(t *testing.T) {

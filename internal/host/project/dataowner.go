@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/git"
@@ -56,14 +57,17 @@ func (c *Config) CheckDataOwner() error {
 	case found:
 		return c.foreignData("the checkout in " + h.Folder)
 	}
-	return c.foreignData("a checkout that was in "+owner.Folder).
-		Do("Choose another name with --name. If that checkout is this one, delete %s", c.dataOwnerFile())
+	return c.Unclaimed(owner.Folder)
 }
 
 // checkEarlierData returns an error unless this checkout has made data that names no owner. Outside of its folder, the
-// proof is that it has the passwords, and not as a copy.
+// proof is that an earlier release has started it there, or has at least given it passwords of its own.
 func (c *Config) checkEarlierData(own checkoutState, inside bool) error {
 	var others []string
+	if above, usual := strings.CutSuffix(Resolve(c.DataDir), "/"+LocalFolder+"/data"); usual &&
+		!SameFolder(At(above).Local(), c.Local()) && confined.Exists(At(above).SecretsFile()) {
+		others = append(others, above)
+	}
 	known := false
 	for _, k := range AllKnown() {
 		switch {
@@ -77,20 +81,32 @@ func (c *Config) checkEarlierData(own checkoutState, inside bool) error {
 	switch {
 	case !known && len(others) > 0:
 		return c.foreignData("the checkout in " + slices.Min(others))
-	case inside, c.hasOwnSecrets() && (known || !own.Copied || c.Worktree != nil):
+	case inside, own.Earlier && (known || !own.Copied || c.Worktree != nil):
 		return nil
 	}
-	return c.foreignData("a checkout with other passwords").
-		Do("Choose another name with --name. If you do not need that data, delete it")
+	return c.Unclaimed("")
+}
+
+// Unclaimed returns the problem of data that no existing checkout is known to own. last is the folder that did, or "".
+// Only the user knows whether it is this one's.
+func (c *Config) Unclaimed(last string) *problem.Problem {
+	whose := "is not known to be this checkout's"
+	if last != "" {
+		whose = "was that of " + last + ", which was moved or deleted"
+	}
+	return problem.New(problem.DataUnclaimed, "the data of %s in %s %s", c.Name, c.DataDir, whose)
 }
 
 // hasOwnSecrets reports whether the project has a file of passwords that did not come with its repository.
 func (c *Config) hasOwnSecrets() bool {
+	if !confined.Exists(c.SecretsFile()) {
+		return false
+	}
 	tracked, _ := git.Command(context.Background(), c.Root, "ls-files", "--", LocalFolder+"/secrets.env").Output()
-	return confined.Exists(c.SecretsFile()) && len(tracked) == 0
+	return len(tracked) == 0
 }
 
-func (c *Config) foreignData(owner string) *problem.Problem {
+func (c *Config) foreignData(owner string) error {
 	return problem.New(problem.OtherProject, "the data of %s in %s belongs to another project: %s",
 		c.Name, c.DataDir, owner).Do("Choose another name with --name, or another dataDir")
 }

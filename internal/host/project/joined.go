@@ -25,7 +25,7 @@ func (c *Config) Joined() (*Joined, error) {
 	if c.joining {
 		return c.joined, nil
 	}
-	content, err := confined.ReadFile(c.joinedFile())
+	content, err := confined.ReadOwn(c.joinedFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}

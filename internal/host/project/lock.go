@@ -32,7 +32,7 @@ func (c *Config) Prepare() error {
 }
 
 // CheckLocal refuses a repository that has a link in the local folder of a project, or a submodule, which can have
-// links. They would lead pawskind to other files of the user.
+// links. They would lead pawskind to other files of the user. Nor may it choose the ID of its checkout.
 func CheckLocal(root string) error {
 	const path = ":(icase)" + LocalFolder // some file systems ignore the case
 	command := git.Command(context.Background(), root, "ls-files", "--stage", "-z", "--", path)
@@ -40,8 +40,12 @@ func CheckLocal(root string) error {
 	out, _ := command.Output() // it need not be a repository
 	for entry := range strings.SplitSeq(string(out), "\x00") {
 		mode, _, _ := strings.Cut(entry, " ")
-		if kind := map[string]string{"120000": "link", "160000": "submodule"}[mode]; kind != "" {
-			_, name, _ := strings.Cut(entry, "\t")
+		_, name, _ := strings.Cut(entry, "\t")
+		kind := map[string]string{"120000": "link", "160000": "submodule"}[mode]
+		if strings.EqualFold(name, LocalFolder+"/"+checkoutFile) {
+			kind = "ID"
+		}
+		if kind != "" {
 			return problem.New(problem.DataForeign, "the repository has the %s %s among pawskind's own files", kind, name).
 				Do("Remove it: git rm %s", Relative(filepath.Join(root, name)))
 		}

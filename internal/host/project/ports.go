@@ -30,7 +30,7 @@ func (c *Config) portsFile() string { return filepath.Join(c.Local(), "ports", c
 // readPorts takes over the ports that an earlier start chose.
 func (c *Config) readPorts() error {
 	c.chosen = map[string]int{}
-	content, err := confined.ReadFile(c.portsFile())
+	content, err := confined.ReadOwn(c.portsFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -211,7 +211,7 @@ func (c *Config) reserved(own []HostPort) map[int]bool {
 	files, _ := confined.Glob(filepath.Dir(c.portsFile()), "*.json")
 	for _, file := range files {
 		var ports map[string]int
-		content, _ := confined.ReadFile(file)
+		content, _ := confined.ReadOwn(file)
 		_ = json.Unmarshal(content, &ports) // an error is reported when its cluster is used
 		for _, port := range ports {
 			all[port] = true

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/host/confined"
 )
 
 // maxLinks is how many links Linux follows in one path.
@@ -44,6 +46,59 @@ func (c *Config) Private() []string {
 	return []string{Resolve(c.ClusterData()), Resolve(c.Snapshots()), Resolve(c.Backups()), Resolve(c.SecretsFile())}
 }
 
+// DataMark is the name of a file in the data of every cluster and snapshot.
+const DataMark = ".pawskind"
+
+// privateNames are in a local folder.
+var privateNames = []string{"secrets.env", "data", "backups", checkoutFile}
+
+// PrivatePaths recognizes the data and the passwords of all projects by the files that pawskind has put there. It
+// remembers each folder.
+type PrivatePaths map[string]bool
+
+// Has reports whether a path without links is among them, or in one of them.
+func (known PrivatePaths) Has(path string) bool {
+	parent := filepath.Dir(path)
+	if parent == path {
+		return false
+	}
+	private, found := known[parent]
+	if !found {
+		private = confined.Exists(parent, DataMark) && !isFolder(filepath.Join(parent, DataMark)) || known.Has(parent)
+		known[parent] = private
+	}
+	name := strings.ToLower(filepath.Base(path)) // some file systems ignore the case
+	return private || slices.Contains(privateNames, name) && isLocalFolder(parent)
+}
+
+// IsPrivate is PrivatePaths.Has for one path, which can be the folder of some data itself.
+func IsPrivate(path string) bool { return PrivatePaths{}.Has(filepath.Join(path, "file")) }
+
+func isLocalFolder(folder string) bool {
+	return strings.EqualFold(filepath.Base(folder), LocalFolder) &&
+		(confined.Exists(folder, checkoutFile) || confined.Exists(folder, "secrets.env"))
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// ofOthers returns the local folders and the data of the user's other environments.
+func (c *Config) ofOthers() (folders []string) {
+	own := Resolve(c.Local())
+	for _, k := range AllKnown() {
+		local := Resolve(filepath.Join(k.Folder, LocalFolder))
+		for _, folder := range []string{local, Resolve(k.Data), Resolve(filepath.Join(filepath.Dir(k.Data), ".snapshots"))} {
+			if confined.Exists(folder) && !Within(own, folder) && (folder == local || !Within(local, folder)) {
+				folders = append(folders, folder)
+			}
+		}
+	}
+	slices.Sort(folders)
+	return folders
+}
+
 // Hide returns the stack without mounts of pawskind's data and passwords, and with the folders that other mounts have
 // to cover.
 func (c *Config) Hide(s Stack) Stack {
@@ -54,6 +109,12 @@ func (c *Config) Hide(s Stack) Stack {
 			s.Private = append(s.Private, folder)
 		}
 	}
+	for _, folder := range c.ofOthers() {
+		if !slices.Contains(s.Private, folder) {
+			s.Private = append(s.Private, folder)
+		}
+	}
+	private = append(private, filepath.Join(local, "ci"), filepath.Join(local, "dev")) // they have programs for the host
 	s.Apps = slices.Clone(s.Apps)
 	for i, app := range s.Apps {
 		if app.Container == nil {
@@ -62,9 +123,10 @@ func (c *Config) Hide(s Stack) Stack {
 		own := *app.Container
 		own.Volumes = slices.DeleteFunc(slices.Clone(own.Volumes), func(v Volume) bool {
 			source := Resolve(v.Source)
-			hidden := v.Source != "" && slices.ContainsFunc(private, func(p string) bool {
-				return Within(p, source) || Within(source, p) && source != local && Within(local, source)
-			})
+			hidden := v.Source != "" && (IsPrivate(source) || source != local && isLocalFolder(source) ||
+				slices.ContainsFunc(private, func(p string) bool {
+					return Within(p, source) || Within(source, p) && source != local && Within(local, source)
+				}))
 			if hidden {
 				s.Notes = append(s.Notes, Note{Text: fmt.Sprintf(
 					"%s runs without %s: it has the data or the passwords of pawskind", app.Name, Relative(v.Source))})

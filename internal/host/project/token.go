@@ -28,6 +28,8 @@ type Holder struct {
 	Inode uint64 `json:"inode,omitempty"`
 	// Unreachable is set if the folder cannot be read now, so it can still have the token.
 	Unreachable bool `json:"-"`
+	// Gone is set if the folder does not have it any more.
+	Gone bool `json:"-"`
 }
 
 // Register returns the path of the token's entry in the register.
@@ -62,10 +64,17 @@ func (t Token) Holder(last string) (Holder, bool) {
 }
 
 // Original returns the holder if the token's file in a folder is only a copy. written is where the file was written.
+// The holder can be Gone: it was renamed, or the copy is all that is left of it, as after a move to another disk.
 func (t Token) Original(folder, written string) (h Holder, isCopy bool) {
 	h, found := t.Holder(written)
-	isMounted := h.Unreachable && h.Inode == holderAt(folder).Inode // the same disk at another place
-	return h, found && !isMounted && !SameFolder(h.Folder, folder)
+	if !found {
+		h = t.Registered()
+		h.Gone = true
+	}
+	if h.Gone || h.Unreachable {
+		return h, h.Folder != "" && h.Inode != holderAt(folder).Inode
+	}
+	return h, !SameFolder(h.Folder, folder)
 }
 
 // Hold notes in the register that a folder holds the token.

@@ -122,7 +122,7 @@ func (c *Config) hasRunInsteadOf(own string) bool {
 		return false
 	}
 	hasData := confined.Exists(c.ClusterData()) || confined.Exists(c.Snapshots(), c.Name)
-	return hasData && !c.checkout().Copied && c.CheckDataOwner() == nil &&
+	return hasData && !c.checkout().Copied && c.localOwner() == c.Root && c.CheckDataOwner() == nil &&
 		(Within(c.Root, c.DataDir) || confined.Exists(c.CAFile()))
 }
 
@@ -133,10 +133,10 @@ func (c *Config) hasSecretsOfFirst() bool {
 		return false
 	}
 	w := findWorktree(c.Root)
-	if w == nil || w.First == "" {
+	if w == nil || w.First == "" || c.localOwner() != c.Root {
 		return false
 	}
-	first, _ := confined.ReadOwn((&Config{Root: w.First}).SecretsFile()) // it need not have any
+	first, _ := confined.ReadOwn(At(w.First).SecretsFile()) // it need not have any
 	return bytes.Equal(own, first)
 }
 

@@ -161,3 +161,11 @@ func TestLoad_FindsTheMainWorktreeOfASubmodule(t *testing.T) {
 	require.NoError(t, err, "%s", out)
 	require.Equal(t, top+"/super/shop/app", started(t, top+"/cart/app", nil).Worktree.First)
 }
+
+func TestPrepare_LetsAWorktreeLinkToTheLocalFolderOfTheMainOne(t *testing.T) {
+	first, linked := repository(t, "", "cart")
+	require.NoError(t, os.Symlink(withData(t, At(first), false).Local(), At(linked[0]).Local()))
+	cart := prepared(t, linked[0], nil)
+	require.Equal(t, "shop-cart", cart.Name)
+	require.Equal(t, prepared(t, first, nil).ID(), cart.ID())
+}

@@ -58,7 +58,7 @@ func HostFolders(c *project.Config) []cluster.Mount {
 		return nil
 	}
 	root := RealRoot(c)
-	mounts := []cluster.Mount{hostMount(root)}
+	mounts := []cluster.Mount{cluster.MountOf(root)}
 	for _, a := range c.Stack.Apps {
 		for _, v := range a.Volumes() {
 			if v.Source == "" || project.Within(root, v.Source) {
@@ -66,7 +66,7 @@ func HostFolders(c *project.Config) []cluster.Mount {
 			}
 			i := slices.IndexFunc(mounts, func(m cluster.Mount) bool { return m.Host == v.Source })
 			if i < 0 {
-				i, mounts = len(mounts), append(mounts, hostMount(v.Source))
+				i, mounts = len(mounts), append(mounts, cluster.MountOf(v.Source))
 				mounts[i].ReadOnly = true
 			}
 			mounts[i].ReadOnly = mounts[i].ReadOnly && v.ReadOnly
@@ -106,10 +106,6 @@ func Mounted(env *v1alpha1.PawsEnvironment, folders []cluster.Mount) []cluster.M
 	return slices.DeleteFunc(slices.Clone(folders), func(m cluster.Mount) bool {
 		return !slices.ContainsFunc(appClaims(env), func(c Claim) bool { return c.path == m.Node })
 	})
-}
-
-func hostMount(folder string) cluster.Mount {
-	return cluster.Mount{Host: folder, Node: path.Join(cluster.MountsPath, digest(folder))}
 }
 
 // allMounts returns the mounts of a service, with those that cover what it must not see.

@@ -47,7 +47,11 @@ func Read(ctx context.Context, settings *project.Config, data string) *project.C
 	defer budget.Watch(cmp.Or(settings.File, settings.Root))()
 	var stack project.Stack
 	var err error
-	refused := consent.Survey(settings, func() { stack, err = readStack(ctx, settings.WithoutStack(), data) })
+	var environment error
+	refused := consent.Survey(settings, func() {
+		stack, err = readStack(ctx, settings.WithoutStack(), data)
+		environment = confined.Check(settings.Environment)
+	})
 	if err != nil {
 		stack = project.Stack{}
 	}
@@ -61,6 +65,9 @@ func Read(ctx context.Context, settings *project.Config, data string) *project.C
 	if err == nil {
 		config.Provisional = settings.With(stack, nil)
 		config.Provisional.Refused = refused
+		if environment != nil {
+			config.Provisional.Environment = ""
+		}
 	}
 	return config
 }

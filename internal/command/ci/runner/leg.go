@@ -59,10 +59,13 @@ func (r *Runner) Run(
 		runner: r, job: job, work: job.Work.(*workflow.Leg), in: in, running: ctx, access: r.options.Access.Job(job.Key),
 		machine: &machine{private: r.workRoot.folder, tracking: "pawskind_" + rand.Text()},
 	}
+	if job.Container != "" || r.options.Runner == "container" { // a job on the host would run what a container has saved
+		l.in.CacheDir += "-containers"
+	}
 	alive, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
 	l.alive, l.late = alive, sync.OnceValue(l.afterCancel)
-	l.servers = sync.OnceValues(func() (map[string]string, error) { return r.connect(in, l.journal.artifact) })
+	l.servers = sync.OnceValues(func() (map[string]string, error) { return r.connect(l.in, l.journal.artifact) })
 	l.journal = &journal{log: in.Log, emit: emit, result: ci.JobResult{Conclusion: ci.Success}}
 	result := &l.journal.result
 	if err := l.prepare(ctx, plan); err != nil {

@@ -57,7 +57,8 @@ type Runner struct {
 
 	mu       sync.Mutex
 	snapshot *tree.Snapshot
-	toolkit  *toolkit.Server
+	// toolkits are the servers for actions, by their folder of caches.
+	toolkits map[string]*toolkit.Server
 }
 
 var _ schedule.Runner = (*Runner)(nil)
@@ -71,15 +72,16 @@ func New(o Options) (*Runner, error) {
 	}
 	o.Access = cmp.Or(o.Access, &containers.Access{})
 	return &Runner{
-		options: o, workRoot: where, actions: &actions{folder: filepath.Join(o.State, "actions"), git: tree.Git},
+		toolkits: map[string]*toolkit.Server{},
+		options:  o, workRoot: where, actions: &actions{folder: filepath.Join(o.State, "actions"), git: tree.Git},
 		public: &actions{folder: filepath.Join(o.State, "public-actions"), git: tree.AnonymousGit},
 	}, nil
 }
 
 // Close deletes the files of the run.
 func (r *Runner) Close() error {
-	if r.toolkit != nil {
-		_ = r.toolkit.Close() // errors have no effect after the last job
+	for _, server := range r.toolkits {
+		_ = server.Close() // errors have no effect after the last job
 	}
 	r.deleting.Wait()
 	if err := r.workRoot.release(); err != nil {
@@ -124,13 +126,15 @@ func (r *Runner) files(ctx context.Context) (*tree.Snapshot, error) {
 func (r *Runner) connect(in schedule.Inputs, kept func(artifact string)) (_ map[string]string, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.toolkit == nil {
+	server := r.toolkits[in.CacheDir]
+	if server == nil {
 		folders := toolkit.Folders{Artifacts: in.ArtifactsDir, Cache: in.CacheDir, Uploads: r.workRoot.folder}
-		if r.toolkit, err = toolkit.Start(folders, r.options.RunID); err != nil {
+		if server, err = toolkit.Start(folders, r.options.RunID); err != nil {
 			return nil, err
 		}
+		r.toolkits[in.CacheDir] = server
 	}
-	env, token := r.toolkit.Job(kept)
+	env, token := server.Job(kept)
 	in.Mask(token)
 	return env, nil
 }

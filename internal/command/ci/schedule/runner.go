@@ -38,7 +38,7 @@ type Inputs struct {
 	Notice func(ci.Notice)
 	// ArtifactsDir contains this run's artifacts, one folder for each name.
 	ArtifactsDir string
-	// CacheDir contains the entries of actions/cache. All runs share it.
+	// CacheDir contains the entries of actions/cache. All runs share it; containers get another one beside it.
 	CacheDir string
 	// StartServices starts the services of the job and returns their addresses by name.
 	StartServices func(services []ci.Service) (map[string]ServiceAddress, error)

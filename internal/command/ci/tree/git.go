@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/git"
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // Git runs git in a folder and returns its output without the last line end. It takes no optional
@@ -50,14 +51,18 @@ func output(command *exec.Cmd, name string) (string, error) {
 }
 
 // List returns the names of tracked files, and of untracked files that git does not ignore. A nested
-// repository is one name with a slash at its end. Files behind a link that has replaced their folder are left out.
+// repository is one name with a slash at its end. Files behind a link that has replaced their folder are left out,
+// as are the data and the passwords of pawskind.
 func List(ctx context.Context, folder string) ([]string, error) {
 	out, err := Git(ctx, folder, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate")
 	if err != nil || out == "" {
 		return nil, err
 	}
-	links := map[string]bool{}
+	links, private := map[string]bool{}, project.PrivatePaths{}
 	return slices.DeleteFunc(strings.Split(strings.TrimSuffix(out, "\x00"), "\x00"), func(name string) bool {
+		if private.Has(filepath.Join(folder, name)) { // the repository decides what git ignores
+			return true
+		}
 		for name = path.Dir(path.Clean(name)); name != "." && name != "/"; name = path.Dir(name) {
 			if _, known := links[name]; !known {
 				_, err := os.Readlink(filepath.Join(folder, name))

@@ -16,7 +16,7 @@ import (
 // Reset deletes a project's cluster with all its data, and returns the seconds that it took. It deletes the generated
 // secrets too, unless another cluster of the project uses them. confirm asks the user.
 func Reset(ctx context.Context, w *workspace.Workspace, user workspace.User, confirm func() error) (float64, error) {
-	if err := datadir.Check(w.Config); err != nil {
+	if err := datadir.Claim(w.Config, user.ConfirmLoss); err != nil {
 		return 0, err
 	}
 	if err := confirm(); err != nil {

@@ -26,13 +26,13 @@ var generated = []string{".git", ".gradle", ".next", "node_modules", "target"}
 // settings of pawskind are left out, so that a change of them builds nothing.
 func sources(folder string, named []string) ([]string, error) {
 	names, err := listed(folder, named)
-	real, isLinked := project.Resolve(folder), map[string]bool{}
+	real, isLinked, private := project.Resolve(folder), map[string]bool{}, project.PrivatePaths{}
 	return slices.DeleteFunc(names, func(name string) bool {
 		parent := filepath.Join(real, path.Dir(name))
 		if _, known := isLinked[parent]; !known { // git still lists the files of a folder that a link has replaced
 			isLinked[parent] = project.Resolve(parent) != parent
 		}
-		return isLinked[parent] || path.Base(name) == project.File ||
+		return isLinked[parent] || private.Has(filepath.Join(real, name)) || path.Base(name) == project.File ||
 			slices.Contains(strings.Split(path.Dir(name), "/"), project.LocalFolder) // it has the project's passwords
 	}), err
 }

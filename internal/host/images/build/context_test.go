@@ -106,3 +106,11 @@ func TestSources_LeavesOutAFolderThatALinkHasReplaced(t *testing.T) {
 	require.Contains(t, names, "main.go")
 	require.NotContains(t, names, "conf/key")
 }
+
+func TestSources_LeavesOutDataInTheProject(t *testing.T) {
+	names, err := sources(folder(t, map[string]string{
+		"main.go": "", "data/.snapshots/shop/one/data/.pawskind": "", "data/.snapshots/shop/one/data/secrets.env": "",
+	}), nil)
+	require.NoError(t, err)
+	require.Equal(t, []string{"main.go"}, names)
+}

@@ -54,6 +54,11 @@ func gateIncludes(b *budget.Budget, folder string) cli.ProjectOptionsFn {
 }
 
 func (g *includeGate) inAllFolders(value string, check func(base, path string) error) error {
+	if home, err := os.UserHomeDir(); err == nil && strings.HasPrefix(value, "~") { // in an extended file
+		if err := check(home, filepath.Join(home, value[1:])); err != nil {
+			return err
+		}
+	}
 	for _, base := range slices.Clone(g.folders) {
 		g.budget.Steps(gateSteps)
 		path := value

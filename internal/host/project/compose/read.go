@@ -264,6 +264,9 @@ var missingEnvFile = regexp.MustCompile(`env file (\S+) not found`)
 
 // unreadable returns the problem with a Compose file. The values of variables are left out.
 func unreadable(file string, err error) error {
+	if refusal, found := errors.AsType[*problem.Problem](err); found { // of the gate
+		return refusal
+	}
 	text := quoted.ReplaceAllString(err.Error(), "$1")
 	p := problem.New(problem.ComposeInvalid, "cannot read %s", file).Because(errors.New(text))
 	if match := missingEnvFile.FindStringSubmatch(text); match != nil {
