@@ -89,7 +89,7 @@ func (c *Config) keepID() error {
 	if c.Worktree != nil && c.Name != c.Worktree.clusterName(c.Project) {
 		own.Worktree = c.Name
 	}
-	if confined.Exists(c.ClusterData()) && !Within(own.Folder, Resolve(c.DataDir)) {
+	if confined.Exists(c.ClusterData()) && !Within(own.Folder, Resolve(c.DataDir)) && !c.lacksDisk(own) {
 		own.Data = Holder{Folder: c.DataDir, Disk: holderAt(c.DataDir).Disk}
 	}
 	if own != written {

@@ -163,7 +163,9 @@ func TestCheckDataOwner_RefusesADiskThatIsNotMounted(t *testing.T) {
 	require.NoError(t, os.RemoveAll(top+"/disk/data"))
 	require.ErrorContains(t, c.CheckDataOwner(), "which is not mounted")
 	require.NoError(t, os.MkdirAll(c.ClusterData(), 0o755))
-	require.NoError(t, c.CheckDataOwner(), "as the error advises")
+	require.NoError(t, c.Prepare())
+	require.ErrorContains(t, c.CheckDataOwner(), "which is not mounted", "a node that restarts creates the folder")
+	require.NoError(t, prepared(t, c.Root, map[string]string{"dataDir": top + "/new"}).CheckDataOwner(), "as advised")
 }
 
 func TestResolve_FollowsALinkThatDangles(t *testing.T) {

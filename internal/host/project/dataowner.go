@@ -37,9 +37,9 @@ func (c *Config) HasStored() bool {
 // checkout, or there are none.
 func (c *Config) CheckDataOwner() error {
 	own, data := c.checkout(), Resolve(c.DataDir)
-	if own.Data.Folder == c.DataDir && own.Data.isUnmounted() && !confined.Exists(c.ClusterData()) {
+	if c.lacksDisk(own) {
 		return problem.New(problem.DataUnmounted, "the data is on the disk at %s, which is not mounted", own.Data.Disk).
-			Do("Mount it. If it is gone for good, create the empty folder %s", c.ClusterData())
+			Do("Mount it. If it is gone for good, set another dataDir")
 	}
 	if !c.HasStored() {
 		return nil
@@ -58,6 +58,12 @@ func (c *Config) CheckDataOwner() error {
 		return c.foreignData("the checkout in " + h.Folder)
 	}
 	return c.Unclaimed(owner.Folder)
+}
+
+// lacksDisk reports whether the disk with the data is not mounted. The folder proves nothing: the engine creates it
+// when it restarts a node.
+func (c *Config) lacksDisk(own checkoutState) bool {
+	return own.Data.Folder == c.DataDir && own.Data.isUnmounted() && !confined.Exists(c.ClusterData(), DataMark)
 }
 
 // checkEarlierData returns an error unless this checkout has made data that names no owner. Outside of its folder, the

@@ -71,8 +71,23 @@ func (known PrivatePaths) Has(path string) bool {
 	return private || slices.Contains(privateNames, name) && isLocalFolder(parent)
 }
 
-// IsPrivate is PrivatePaths.Has for one path, which can be the folder of some data itself.
-func IsPrivate(path string) bool { return PrivatePaths{}.Has(filepath.Join(path, "file")) }
+// IsPrivate is PrivatePaths.Has for one path, which can be the folder of some data itself. What the user keeps beside
+// the data, such as .local/data/minio, is not private.
+func IsPrivate(path string) bool {
+	return PrivatePaths{}.Has(filepath.Join(path, "file")) && !isBesideData(path)
+}
+
+// isBesideData reports whether a path is below .local/data, in a folder that pawskind has not made.
+func isBesideData(path string) bool {
+	for ; path != filepath.Dir(path) && !confined.Exists(path, DataMark); path = filepath.Dir(path) {
+		data := filepath.Dir(path)
+		if local := filepath.Dir(data); filepath.Base(data) == "data" && isLocalFolder(local) {
+			shapes, _ := confined.Glob(path, "*", "shape.json")
+			return len(shapes) == 0 && !strings.HasPrefix(filepath.Base(path), ".") && !IsPrivate(local)
+		}
+	}
+	return false
+}
 
 func isLocalFolder(folder string) bool {
 	return strings.EqualFold(filepath.Base(folder), LocalFolder) &&

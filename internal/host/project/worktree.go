@@ -102,18 +102,21 @@ func (c *Config) nameAfterWorktree(own string) {
 // The worktrees cart and shop-cart have the same usual name, as have those of two clones.
 func (c *Config) freeName(usual string) string {
 	stem := strings.TrimRight(usual[:min(len(usual), 35)], "-") + "-"
-	if chosen := c.checkout().Worktree; strings.HasPrefix(chosen, stem) && clusterName.MatchString(chosen) {
+	unique := fmt.Sprintf("%s%.2x", stem, sha256.Sum256([]byte(Resolve(c.Root))))
+	alone := c.localOwner() == c.Root // a linked local folder also has the state and the data of other worktrees
+	chosen := c.checkout().Worktree
+	if chosen == unique || alone && strings.HasPrefix(chosen, stem) && clusterName.MatchString(chosen) {
 		return chosen
 	}
 	named := *c
 	named.Name, named.Worktree = usual, &Worktree{}
 	same := slices.DeleteFunc(AllKnown(), func(k Known) bool { return k.Name != usual || k.IsGone() })
 	isOwn := slices.ContainsFunc(same, func(k Known) bool { return SameFolder(k.Folder, c.Root) }) ||
-		named.HasStored() && named.CheckDataOwner() == nil && !c.checkout().Copied
+		alone && named.HasStored() && named.CheckDataOwner() == nil && !c.checkout().Copied
 	if isOwn || len(same) == 0 {
 		return usual
 	}
-	return fmt.Sprintf("%s%.2x", stem, sha256.Sum256([]byte(Resolve(c.Root))))
+	return unique
 }
 
 // hasRunInsteadOf reports whether a worktree has data under the project's name, and has never started under its own.

@@ -169,3 +169,17 @@ func TestPrepare_LetsAWorktreeLinkToTheLocalFolderOfTheMainOne(t *testing.T) {
 	require.Equal(t, "shop-cart", cart.Name)
 	require.Equal(t, prepared(t, first, nil).ID(), cart.ID())
 }
+
+func TestLoad_KeepsSimilarWorktreesApartThatShareTheLocalFolder(t *testing.T) {
+	first, linked := repository(t, "", "cart", "shop-cart")
+	var names []string
+	for _, root := range linked {
+		require.NoError(t, os.Symlink(prepared(t, first, nil).Local(), At(root).Local()))
+		withData(t, prepared(t, root, nil), true)
+		names = append(names, started(t, root, nil).Name)
+	}
+	require.NotEqual(t, names[0], names[1])
+	for i, root := range linked {
+		require.Equal(t, names[i], prepared(t, root, nil).Name)
+	}
+}

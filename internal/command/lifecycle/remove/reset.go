@@ -4,6 +4,8 @@ package remove
 import (
 	"context"
 	"errors"
+	"path/filepath"
+	"slices"
 
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -59,8 +61,16 @@ func deleteData(ctx context.Context, c *project.Config, data datadir.Place) erro
 	store.RemoveEmpty()
 	c.ForgetDataOwner()
 	c.End(project.Upgrade, project.Restore, project.Exchange)
-	if datadir.AnyOther(c.DataDir, "") {
+	if needsSecrets(c) {
 		return nil
 	}
 	return secrets.DeleteGenerated(c.SecretsFile())
+}
+
+// needsSecrets reports whether the project has other data, which only its passwords open. It can be in any dataDir.
+func needsSecrets(c *project.Config) bool {
+	return datadir.AnyOther(c.DataDir, "") || datadir.AnyOther(filepath.Join(c.Local(), "data"), "") ||
+		slices.ContainsFunc(project.AllKnown(), func(k project.Known) bool {
+			return project.SameFolder(project.At(k.Folder).Local(), c.Local())
+		})
 }

@@ -1,0 +1,33 @@
+package remove
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/host/project"
+)
+
+func TestNeedsSecrets_LooksBeyondTheCurrentDataDir(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	root := t.TempDir()
+	load := func(flags map[string]string) *project.Config {
+		c, err := project.Load(root, nil, flags)
+		require.NoError(t, err)
+		require.NoError(t, c.Prepare())
+		return c
+	}
+	scratch := load(map[string]string{"name": "scratch", "dataDir": t.TempDir()})
+	require.False(t, needsSecrets(scratch))
+
+	elsewhere := load(map[string]string{"dataDir": t.TempDir()}).Known()
+	require.NoError(t, elsewhere.Remember())
+	require.True(t, needsSecrets(scratch), "another environment of the checkout")
+	elsewhere.Forget()
+
+	require.NoError(t, os.MkdirAll(filepath.Join(load(nil).ClusterData(), "paws360/data-postgres-0/pgdata"), 0o755))
+	require.True(t, needsSecrets(scratch), "data in the default folder")
+}
