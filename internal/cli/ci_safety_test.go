@@ -243,6 +243,9 @@ func TestPrepare_RefusesLinksOfTheRepository(t *testing.T) {
 	u.link("repo/.local/dev/hosts", "outside/sub/key")
 	require.NoError(t, u.app().Config.Prepare(), "the user has made it")
 	u.commit("repo")
+	require.ErrorContains(t, u.app().Config.Prepare(), "git rm .local/checkout.json")
+	require.NoError(t, os.Remove(u.path("repo/.local/checkout.json")))
+	u.commit("repo")
 	require.ErrorContains(t, u.app().Config.Prepare(), "git rm .local/dev/hosts")
 }
 
