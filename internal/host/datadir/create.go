@@ -79,7 +79,8 @@ func createIn(folder, cluster string, volumes []string) error {
 	defer func() { _ = root.Close() }()
 	const text = "pawskind created this folder. 'pawskind reset' deletes it.\n"
 	err = errors.Join(root.Chmod(".", 0o700), root.WriteFile(Mark, []byte(text), 0o600)) // older versions left it open
-	err = errors.Join(err, root.WriteFile(".gitignore", []byte("*\n"), 0o600))           // dataDir can be in the repository
+	// dataDir can be in the repository.
+	err = errors.Join(err, root.WriteFile(".gitignore", []byte("*\n"), 0o600))
 	for _, volume := range volumes {
 		if err == nil {
 			err = root.MkdirAll(volume, 0o755)
