@@ -4,7 +4,9 @@ import (
 	"crypto/rand"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -28,6 +30,8 @@ type checkoutState struct {
 	Worktree string `json:"worktree,omitempty"`
 	// Data is the data folder with its disk, if it is outside of the project.
 	Data Holder `json:"data,omitzero"`
+	// Former are the data folders that it had before that one.
+	Former []Holder `json:"former,omitempty"`
 }
 
 // CheckoutLabel has the ID of the checkout on its containers and volumes.
@@ -90,9 +94,12 @@ func (c *Config) keepID() error {
 		own.Worktree = c.Name
 	}
 	if confined.Exists(c.ClusterData()) && !Within(own.Folder, Resolve(c.DataDir)) && !c.lacksDisk(own) {
+		if own.Data.Folder != "" && own.Data.Folder != c.DataDir && !slices.Contains(own.Former, own.Data) {
+			own.Former = append(own.Former, own.Data)
+		}
 		own.Data = Holder{Folder: c.DataDir, Disk: holderAt(c.DataDir).Disk}
 	}
-	if own != written {
+	if !reflect.DeepEqual(own, written) {
 		if err := writeJSON(file, own); err != nil {
 			return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 		}

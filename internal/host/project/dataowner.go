@@ -141,3 +141,15 @@ func (c *Config) ForgetDataOwner() {
 		_ = confined.Remove(c.dataOwnerFile()) // there need be none
 	}
 }
+
+// DataDirs returns each folder in which the checkout can have data, and whether all of their disks are mounted.
+func (c *Config) DataDirs() (folders []string, mounted bool) {
+	own := c.checkout()
+	folders, mounted = []string{c.DataDir, filepath.Join(c.Local(), "data")}, true
+	for _, h := range append(own.Former, own.Data) {
+		if h.Folder != "" {
+			folders, mounted = append(folders, h.Folder), mounted && !h.isUnmounted()
+		}
+	}
+	return folders, mounted
+}

@@ -4,7 +4,6 @@ package remove
 import (
 	"context"
 	"errors"
-	"path/filepath"
 	"slices"
 
 	"github.com/paws360/pawskind/internal/host/datadir"
@@ -69,7 +68,8 @@ func deleteData(ctx context.Context, c *project.Config, data datadir.Place) erro
 
 // needsSecrets reports whether the project has other data, which only its passwords open. It can be in any dataDir.
 func needsSecrets(c *project.Config) bool {
-	return datadir.AnyOther(c.DataDir, "") || datadir.AnyOther(filepath.Join(c.Local(), "data"), "") ||
+	folders, mounted := c.DataDirs()
+	return !mounted || slices.ContainsFunc(folders, func(folder string) bool { return datadir.AnyOther(folder, "") }) ||
 		slices.ContainsFunc(project.AllKnown(), func(k project.Known) bool {
 			return project.SameFolder(project.At(k.Folder).Local(), c.Local())
 		})

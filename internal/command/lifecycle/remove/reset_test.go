@@ -31,3 +31,20 @@ func TestNeedsSecrets_LooksBeyondTheCurrentDataDir(t *testing.T) {
 	require.NoError(t, os.MkdirAll(filepath.Join(load(nil).ClusterData(), "paws360/data-postgres-0/pgdata"), 0o755))
 	require.True(t, needsSecrets(scratch), "data in the default folder")
 }
+
+func TestNeedsSecrets_RemembersAnEarlierDataDir(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	root, first := t.TempDir(), t.TempDir()
+	var c *project.Config
+	for _, dataDir := range []string{first, t.TempDir(), t.TempDir()} {
+		var err error
+		c, err = project.Load(root, nil, map[string]string{"dataDir": dataDir})
+		require.NoError(t, err)
+		require.NoError(t, os.MkdirAll(c.ClusterData(), 0o755))
+		require.NoError(t, c.Prepare())
+	}
+	require.False(t, needsSecrets(c))
+	require.NoError(t, os.MkdirAll(filepath.Join(first, c.Name, "paws360/data-postgres-0/pgdata"), 0o755))
+	require.True(t, needsSecrets(c))
+}
