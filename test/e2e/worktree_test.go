@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
@@ -153,6 +154,16 @@ func TestWorktrees_RunSideBySide(t *testing.T) {
 	require.Equal(t, secret, first.run("secrets", "show", "POSTGRES_PASSWORD").stdout)
 	require.Equal(t, before, first.sql(identity))
 	first.run("health")
+
+	// A copy in the place of the data is not what the databases write to.
+	data := filepath.Join(first.folder, ".local/data/pawskind-e2e-trees")
+	require.NoError(t, os.Rename(data, data+".moved"))
+	require.NoError(t, os.CopyFS(data, fstest.MapFS{project.DataMark: {}}))
+	refused := command(t, first.folder, nil, filepath.Join(checkout, "bin/pawskind"), "up")
+	require.NoError(t, os.RemoveAll(data))
+	require.NoError(t, os.Rename(data+".moved", data))
+	require.Contains(t, refused.stderr, "has its data in a folder that was moved")
+	require.Equal(t, before, first.sql(identity))
 
 	// A changed port keeps the cluster, also if another program has taken the old one meanwhile.
 	node := first.node()

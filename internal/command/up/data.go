@@ -61,10 +61,21 @@ func (s *Start) makeFolders(ctx context.Context, claims []render.Claim) error {
 
 // checkMount returns why the cluster has to be created again if its nodes do not see the data, and the user agrees.
 func (s *Start) checkMount(ctx context.Context) (string, error) {
-	if seen, err := s.cluster.Sees(ctx, datadir.Mark); seen || err != nil {
+	seen, err := s.cluster.Sees(ctx, datadir.Mark)
+	switch {
+	case err != nil:
+		return "", err
+	case !seen:
+		return s.recreate("has an empty folder in place of its data")
+	case s.data.Volume != "":
+		return "", nil
+	}
+	if seen, err := s.cluster.SeesFolder(ctx, s.Config.ClusterData()); seen || err != nil {
 		return "", err
 	}
-	return s.recreate("has an empty folder in place of its data")
+	s.Note("WARNING: another folder has taken the place of %s since the cluster started. The databases still write to "+
+		"the first one, so a copy lacks their newest data.", project.Relative(s.Config.ClusterData()))
+	return s.recreate("has its data in a folder that was moved")
 }
 
 // holdVolumes keeps a prune from deleting the volumes of an existing cluster. Its holder can have been stopped.

@@ -3,10 +3,15 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"sigs.k8s.io/kind/pkg/apis/config/v1alpha4"
+
+	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/problem"
 )
 
 // Volume is a cluster's folder in a volume of the engine.
@@ -31,6 +36,24 @@ func (c *Cluster) Sees(ctx context.Context, name string) (bool, error) {
 	out, err := c.engine.Output(ctx, "exec", ControlPlane(c.Name), "sh", "-c",
 		`test -e "$0" && echo yes || echo no`, DataPath+"/"+name)
 	return strings.TrimSpace(string(out)) == "yes", err
+}
+
+// SeesFolder reports whether the data of the control plane is a folder of the host. A mount follows a folder that is
+// renamed, so a copy in its place has all the same files, except for a new one.
+func (c *Cluster) SeesFolder(ctx context.Context, folder string) (bool, error) {
+	name, remove, err := probeFile(folder)
+	if err != nil {
+		return false, problem.New(problem.FileFailed, "cannot write to %s", folder).Because(err)
+	}
+	defer remove()
+	return c.Sees(ctx, name)
+}
+
+// probeFile creates an empty file with a random name in a folder.
+func probeFile(folder string) (name string, remove func(), err error) {
+	name = ".probe-" + rand.Text()
+	file := filepath.Join(folder, name)
+	return name, func() { _ = confined.Remove(file) }, confined.WriteFile(file, nil, 0o600)
 }
 
 // MakeFolders creates missing folders in the control plane. They are writable for all, like those of datadir.

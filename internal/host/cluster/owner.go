@@ -2,15 +2,12 @@ package cluster
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -157,11 +154,11 @@ func (c *Cluster) mounts(ctx context.Context, m Marks, folder string) bool {
 
 // shows reports whether a new file in a folder appears in the data of the control plane, which need not run.
 func (c *Cluster) shows(ctx context.Context, folder string) bool {
-	name := ".probe-" + rand.Text()
-	if confined.WriteFile(filepath.Join(folder, name), nil, 0o600) != nil {
+	name, remove, err := probeFile(folder)
+	if err != nil {
 		return false
 	}
-	defer func() { _ = confined.Remove(filepath.Join(folder, name)) }()
+	defer remove()
 	return c.engine.Run(ctx, "cp", ControlPlane(c.Name)+":"+DataPath+"/"+name, "-") == nil
 }
 
