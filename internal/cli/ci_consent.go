@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/command/ci"
@@ -17,7 +18,7 @@ import (
 // ciAccess returns what the containers of a run may use. While jobs run, the terminal shows them, so only --yes agrees
 // to more.
 func ciAccess(ctx context.Context, a *App) *containers.Access {
-	private := append(a.Config.Private(), project.Resolve(a.Config.Local()))
+	private := slices.Concat(a.Config.Private(), a.Config.OfOthers(), []string{project.Resolve(a.Config.Local())})
 	if folder, err := os.UserConfigDir(); err == nil { // it has the user's answers
 		private = append(private, project.Resolve(filepath.Join(folder, "pawskind")))
 	}

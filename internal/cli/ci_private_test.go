@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,4 +26,17 @@ func TestCI_KeepsTheCachesOfContainersFromJobsOnTheHost(t *testing.T) {
 	u.passes()
 	require.DirExists(t, u.path("repo/.local/ci/actions-cache-containers"))
 	require.NoDirExists(t, u.path("repo/.local/ci/actions-cache"))
+}
+
+func TestCI_KeepsNoSecretInItsCache(t *testing.T) {
+	u := newUntrusted(t)
+	u.job(`steps: [{name: "as ${{ secrets.TOKEN }}", run: "echo ::warning::late"}]`)
+	u.write("repo/.local/secrets.env", "TOKEN=MARKER-own\n")
+	require.NoError(t, u.app().CI(t.Context(), ciOptions()))
+	entries, err := filepath.Glob(u.path("repo/.local/ci/cache/entries/*/entry.json"))
+	require.NoError(t, err)
+	require.Len(t, entries, 1)
+	content := u.read(strings.TrimPrefix(entries[0], u.top))
+	require.Contains(t, content, "late")
+	require.NotContains(t, content, "MARKER")
 }

@@ -156,6 +156,7 @@ func TestData_SurvivesHousekeeping(t *testing.T) {
 	require.NoDirExists(t, first.folder)
 	require.Contains(t, copied.try("reset", "--confirm", "yes-delete-all-data").stderr, "is a copy of "+moved.folder)
 	require.Contains(t, copied.try("down").stderr, "belongs to another project")
+	require.Contains(t, copied.try("cache", "flush").stderr, "belongs to another project")
 	require.Equal(t, "first", moved.sql("SELECT name FROM marks"))
 	require.Zero(t, unasked(moved).code, "the consent has moved, too")
 	moved.run("reset", "--confirm", "yes-delete-all-data")

@@ -60,7 +60,7 @@ func (k Keeper) Copier(ctx context.Context) (snapshotstore.Copier, error) {
 
 // List returns the snapshots, the newest first.
 func (k Keeper) List() ([]snapshotstore.Snapshot, error) {
-	if err := k.Config.CheckDataOwner(); err != nil {
+	if err := datadir.Check(k.Config); err != nil {
 		return nil, err
 	}
 	list, err := k.Store().List()

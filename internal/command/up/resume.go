@@ -41,7 +41,7 @@ func (s *Start) connect(ctx context.Context) (string, error) {
 	if !complete {
 		return incomplete, ctx.Err()
 	}
-	config, err := s.cluster.RESTConfig()
+	config, err := s.cluster.RESTConfig(ctx)
 	if err != nil { // the user's kubeconfig cannot be read or written
 		return "", err
 	}

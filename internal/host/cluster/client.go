@@ -1,9 +1,12 @@
 package cluster
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,9 +20,45 @@ import (
 	"github.com/paws360/pawskind/internal/sleep"
 )
 
-// RESTConfig returns the client configuration for the cluster's own context, not for the current
-// one.
-func (c *Cluster) RESTConfig() (*rest.Config, error) {
+// RESTConfig returns the client configuration for the running nodes. It is that of the cluster's own context, not of
+// the current one, unless a cluster with the same name on another engine has taken that context.
+func (c *Cluster) RESTConfig(ctx context.Context) (*rest.Config, error) {
+	config, err := c.contextConfig()
+	if err != nil {
+		return nil, err
+	}
+	if c.publishes(ctx, config.Host) {
+		return withHigherLimits(config), nil
+	}
+	own, err := c.nodeConfig()
+	if err != nil {
+		return nil, problem.New(problem.APIUnreachable, "the address of the cluster %s is unknown", c.Name).Because(err)
+	}
+	// The user can have changed the address, and turned off the check of the CA.
+	_ = rest.LoadTLSFiles(config) // without its files, the context matches nothing
+	if !bytes.Equal(config.CAData, own.CAData) && !bytes.Equal(config.CertData, own.CertData) {
+		config = own
+	}
+	return withHigherLimits(config), nil
+}
+
+// publishes reports whether the control plane publishes its API at an address. That is faster than nodeConfig.
+func (c *Cluster) publishes(ctx context.Context, address string) bool {
+	out, _ := c.engine.Output(ctx, "port", ControlPlane(c.Name), "6443/tcp")
+	return slices.Contains(strings.Fields(string(out)), strings.TrimPrefix(address, "https://"))
+}
+
+// nodeConfig reads the client configuration in the control plane.
+func (c *Cluster) nodeConfig() (*rest.Config, error) {
+	content, err := c.PublishedAPI()
+	if err != nil {
+		return nil, err
+	}
+	return clientcmd.RESTConfigFromKubeConfig([]byte(content))
+}
+
+// contextConfig reads the context with the cluster's name, and writes it if there is none.
+func (c *Cluster) contextConfig() (*rest.Config, error) {
 	context := "kind-" + c.Name
 	load := func() (*rest.Config, error) {
 		return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(
@@ -35,17 +74,13 @@ func (c *Cluster) RESTConfig() (*rest.Config, error) {
 	if err != nil {
 		return nil, problem.New(problem.APIUnreachable, "the context %s cannot be read or written", context).Because(err)
 	}
-	return withHigherLimits(config), nil
+	return config, nil
 }
 
 // EarlyRESTConfig is RESTConfig for a cluster that is still being created and has no context yet.
 func (c *Cluster) EarlyRESTConfig(ctx context.Context) (*rest.Config, error) {
 	for {
-		if content, err := c.PublishedAPI(); err == nil {
-			config, err := clientcmd.RESTConfigFromKubeConfig([]byte(content))
-			if err != nil {
-				return nil, fmt.Errorf("read the kubeconfig of cluster %s: %w", c.Name, err)
-			}
+		if config, err := c.nodeConfig(); err == nil {
 			return withHigherLimits(config), nil
 		}
 		if err := sleep.For(ctx, 300*time.Millisecond); err != nil {

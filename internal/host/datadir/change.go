@@ -14,6 +14,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/problem"
 )
 
 // change renames, swaps or deletes folders. Its paths are relative to the root of the data.
@@ -23,6 +24,8 @@ type change struct {
 	Verb string `json:"verb"`
 	From string `json:"from"`
 	To   string `json:"to,omitempty"`
+	// Checkout is the ID of the checkout that has begun the change. A repository cannot know it.
+	Checkout string `json:"checkout,omitempty"`
 }
 
 // Verbs of a change.
@@ -95,7 +98,7 @@ func (p Place) hasOnly(folder string) bool {
 // apply makes a change. Ctrl-C does not stop it.
 func (p Place) apply(ctx context.Context, c change) error {
 	ctx = context.WithoutCancel(ctx)
-	c.ID = rand.Text()
+	c.ID, c.Checkout = rand.Text(), p.config.ID()
 	return p.withJournal(func(journal string) error {
 		if err := p.finish(ctx, journal); err != nil {
 			return err
@@ -126,13 +129,26 @@ func (p Place) finish(ctx context.Context, journal string) error {
 	if found, err := readJSON(journal, &c); !found || err != nil {
 		return err
 	}
-	if !filepath.IsLocal(c.From) || c.To != "" && !filepath.IsLocal(c.To) {
-		return fmt.Errorf("%s names a path outside of its folder", journal)
+	if !p.hasBegun(c) {
+		return problem.New(problem.DataForeign, "%s was not written by pawskind", journal).Do("Delete that file")
 	}
 	if p.Volume == "" && (c.Verb != verbSwap || !confined.Exists(p.Folder, c.To+asideSuffix)) {
 		return confined.Remove(journal)
 	}
 	return p.carryOut(ctx, c, journal)
+}
+
+// hasBegun reports whether a change of the journal is one of this user, and stays in the data folder. Earlier releases
+// wrote no ID, but a journal only beside a volume, whose name a repository cannot know either.
+func (p Place) hasBegun(c change) bool {
+	folder := project.Resolve(p.Folder)
+	stays := func(name string) bool {
+		path := filepath.Join(folder, name)
+		return filepath.IsLocal(name) && project.Resolve(path) == path
+	}
+	isOwn := c.Checkout != "" && c.Checkout == p.config.ID()
+	isOfUser := isOwn || project.CheckoutToken(c.Checkout).Registered().Folder != ""
+	return (p.Volume != "" || isOfUser) && stays(c.From) && (c.To == "" || stays(c.To))
 }
 
 // carryOut makes the change of the journal: in the volume, then in the folder.

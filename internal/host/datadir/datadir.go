@@ -34,6 +34,9 @@ func Delete(ctx context.Context, e *engine.Engine, folder string) error {
 	if err == nil {
 		return nil
 	}
+	if !confined.IsOwn(filepath.Dir(folder)) { // a container would follow the link
+		return problem.New(problem.FileFailed, "the data in %s cannot be deleted", folder).Because(err)
+	}
 	if image := anyShell(ctx, e); image != "" {
 		_, _ = e.Shell(ctx, engine.Script{
 			Image: image, Options: []string{"--volume=" + folder + ":/data"}, Text: "find /data -mindepth 1 -delete",

@@ -65,7 +65,7 @@ func TestOpen_CompletesASwapThatWasKilled(t *testing.T) {
 		require.NoError(t, os.MkdirAll(saved+"/of-morning", 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(saved, Mark), nil, 0o600))
 		require.NoError(t, writeJSON(filepath.Join(c.DataDir, journalFile),
-			change{Verb: verbSwap, From: "shop", To: ".snapshots/shop/morning"}))
+			change{Verb: verbSwap, From: "shop", To: ".snapshots/shop/morning", Checkout: c.ID()}))
 		aside := saved + asideSuffix
 		renames := [][2]string{{c.ClusterData(), aside}, {saved, c.ClusterData()}, {aside, saved}}
 		for _, rename := range renames[:steps+1] {

@@ -14,7 +14,7 @@ import (
 
 // Check returns an error unless the data under the name of a project's cluster is its own, or there is none.
 func Check(c *project.Config) error {
-	if err := checkMark(c.ClusterData()); err != nil {
+	if err := cmp.Or(checkLinks(c), checkMark(c.ClusterData())); err != nil {
 		return err
 	}
 	return c.CheckDataOwner()

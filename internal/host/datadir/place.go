@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
@@ -42,8 +43,20 @@ func (p Place) relative(folder string) string {
 	return strings.TrimPrefix(folder, p.Folder+string(filepath.Separator))
 }
 
+// CheckAllowed returns an error unless the project has its own data in the folder, or may keep it there.
+func (p Place) CheckAllowed() error {
+	if err := p.checkOwn(); err != nil || p.config.HasStored() {
+		return err
+	}
+	_, err := consent.Given(p.config).Path(consent.Data, p.Folder)
+	return err
+}
+
 // Run runs a script in a container, in the root of the data.
 func (p Place) Run(ctx context.Context, script string, args ...string) (string, error) {
+	if err := p.CheckAllowed(); err != nil {
+		return "", err
+	}
 	image := anyShell(ctx, p.Engine)
 	if image == "" {
 		return "", problem.New(problem.ImageUnavailable, "no local image can read the data").Do("Run pawskind up")

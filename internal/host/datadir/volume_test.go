@@ -129,7 +129,7 @@ func TestOpen_RefusesTheFilesOfAClonedRepository(t *testing.T) {
 	p, _, _ := inVolume(t)
 	require.NoError(t, writeJSON(filepath.Join(p.Folder, journalFile), change{Verb: verbDelete, From: "../other"}))
 	_, err := Open(t.Context(), p.Engine, p.config)
-	require.ErrorContains(t, err, "outside of its folder")
+	require.ErrorContains(t, err, "was not written by pawskind")
 
 	require.NoError(t, writeJSON(filepath.Join(p.Folder, markerFile), marker{"shop_db-data", p.Folder}))
 	_, err = Open(t.Context(), p.Engine, p.config)

@@ -99,8 +99,8 @@ func isFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// ofOthers returns the local folders and the data of the user's other environments.
-func (c *Config) ofOthers() (folders []string) {
+// OfOthers returns the local folders and the data of the user's other environments.
+func (c *Config) OfOthers() (folders []string) {
 	own := Resolve(c.Local())
 	for _, k := range AllKnown() {
 		local := Resolve(filepath.Join(k.Folder, LocalFolder))
@@ -124,7 +124,7 @@ func (c *Config) Hide(s Stack) Stack {
 			s.Private = append(s.Private, folder)
 		}
 	}
-	for _, folder := range c.ofOthers() {
+	for _, folder := range c.OfOthers() {
 		if !slices.Contains(s.Private, folder) {
 			s.Private = append(s.Private, folder)
 		}

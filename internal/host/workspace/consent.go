@@ -4,17 +4,14 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
-	"github.com/paws360/pawskind/internal/host/git"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
-	"github.com/paws360/pawskind/internal/problem"
 )
 
 // AskConsent asks once for all that the project wants beyond its own folder, or only for some kinds of it.
@@ -69,30 +66,11 @@ func (w *Workspace) AskToRead(ctx context.Context, confirm func(string) error, o
 func (w *Workspace) AskFor(ctx context.Context, confirm func(string) error, wants []consent.Want) (
 	consent.Grant, error,
 ) {
-	if err := w.checkLinks(ctx); err != nil {
+	if err := project.CheckLocal(w.Config.Root); err != nil {
 		return consent.Grant{}, err
 	}
 	held := func() []consent.Want { return w.held(ctx) }
 	return consent.Question{Wants: wants, Held: held, Confirm: confirm, Notify: w.Notify}.Ask(w.Config)
-}
-
-// checkLinks refuses a repository with a link among the data. A node would follow it as root.
-func (w *Workspace) checkLinks(ctx context.Context) error {
-	paths := []string{project.LocalFolder}
-	for _, folder := range []string{w.Config.ClusterData(), w.Config.Snapshots()} {
-		if project.Within(w.Config.Root, folder) {
-			paths = append(paths, folder)
-		}
-	}
-	args := append([]string{"--literal-pathspecs", "ls-files", "--stage", "-z", "--"}, paths...)
-	out, _ := git.Command(ctx, w.Config.Root, args...).Output() // it need not be a repository
-	for entry := range strings.SplitSeq(string(out), "\x00") {
-		if _, name, _ := strings.Cut(entry, "\t"); strings.HasPrefix(entry, "120000 ") {
-			return problem.New(problem.DataForeign, "the repository has the link %s among pawskind's own files", name).
-				Do("Remove it: git rm %s", name)
-		}
-	}
-	return nil
 }
 
 // held returns what the running cluster of an earlier release has beyond the project's folder.

@@ -77,7 +77,7 @@ func (w *Workspace) ClientWithin(ctx context.Context, timeout time.Duration) (*k
 	case cluster.Paused:
 		return nil, problem.New(problem.ClusterStopped, "the cluster %s is paused", w.Config.Name).Do("Run pawskind resume")
 	}
-	config, err := c.RESTConfig()
+	config, err := c.RESTConfig(ctx)
 	if err != nil {
 		return nil, err
 	}

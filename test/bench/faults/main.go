@@ -194,7 +194,7 @@ func (b *bench) clusterName() (string, error) {
 
 // client returns a client for the cluster.
 func (b *bench) client() (*kube.Client, error) {
-	config, err := cluster.New(b.engine, b.cluster, log.NoopLogger{}).RESTConfig()
+	config, err := cluster.New(b.engine, b.cluster, log.NoopLogger{}).RESTConfig(b.ctx)
 	if err != nil {
 		return nil, err
 	}

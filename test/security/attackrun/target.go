@@ -37,7 +37,7 @@ func NewTarget(ctx context.Context, config *project.Config, used *engine.Engine)
 	if err != nil {
 		return Target{}, fmt.Errorf("provide the image of the callers: %w", err)
 	}
-	rest, err := kind.RESTConfig()
+	rest, err := kind.RESTConfig(ctx)
 	if err != nil {
 		return Target{}, fmt.Errorf("find the cluster %s: %w", config.Name, err)
 	}

@@ -79,7 +79,10 @@ func TestArguments_NeedConsent(t *testing.T) {
 func TestArguments_RefuseWhatNoConsentGives(t *testing.T) {
 	j, top := newJob(t)
 	require.NoError(t, syscall.Mkfifo(top+"/pipe", 0o600))
+	require.NoError(t, os.MkdirAll(top+"/other/.local/data", 0o700))
+	require.NoError(t, os.WriteFile(top+"/other/.local/secrets.env", nil, 0o600))
 	for _, options := range []string{
+		"-v " + top + "/other/.local:/o", "-v " + top + "/other/.local/data:/o:ro",
 		"-v " + top + "/engine.sock:/s", "-v " + top + "/pipe:/s", "-v /:/host", "-v /proc:/p",
 		"-v " + top + "/repo:/r", "-v " + top + "/repo/.local/data:/r:ro", "-v ./a:/a:rshared", "-v ~/a:/a",
 		"--volumes-from node", "--pid container:node", "--network kind", "--device /dev/null", "--env-file a", "-P",

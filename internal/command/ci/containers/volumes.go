@@ -84,7 +84,8 @@ func (r *request) neverGiven(source, real string) string {
 	case project.IsHostFolder(source), project.IsHostFolder(real),
 		r.engineRoot != "" && overlaps(project.Resolve(r.engineRoot)):
 		return "it belongs to the system"
-	case slices.ContainsFunc(r.job.access.Private, overlaps):
+	case slices.ContainsFunc(r.job.access.Private, overlaps), project.IsPrivate(real),
+		project.IsPrivate(filepath.Join(real, "secrets.env")):
 		return "it has the data or the passwords of pawskind"
 	}
 	return ""

@@ -149,7 +149,9 @@ func (a *attempt) complete(ctx context.Context, result ci.JobResult) ci.JobResul
 	}
 	result.Started, result.Ended, result.Log, result.Cached = a.started, time.Now(), a.log, ""
 	result.Reason = a.masks.Text(result.Reason)
-	result.Steps = mask.Apply(a.Mask, result.Steps).Value() // the cache keeps them for a run that lacks this mask
+	// The cache keeps these for a run that lacks this mask.
+	result.Steps = mask.Apply(a.Mask, result.Steps).Value()
+	result.Annotations = mask.Apply(a.Mask, result.Annotations).Value()
 	for i, annotation := range result.Annotations {
 		result.Annotations[i] = maskAnnotation(a.masks, annotation)
 	}

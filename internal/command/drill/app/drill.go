@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -150,11 +151,21 @@ func readRequests(name string) (*requests.File, error) {
 		return nil, problem.New(problem.RequestsInvalid, "cannot read the folder of %s", name).Because(err)
 	}
 	defer func() { _ = folder.Close() }()
-	file, err := requests.Parse(name, content, folder.FS())
+	file, err := requests.Parse(name, content, gated{folder})
 	if err != nil {
 		return nil, problem.New(problem.RequestsInvalid, "%s", err)
 	}
 	return file, nil
+}
+
+// gated is the folder of a file of requests. What that includes passes the gate, too.
+type gated struct{ root *os.Root }
+
+func (g gated) Open(name string) (fs.File, error) {
+	if err := confined.Check(filepath.Join(g.root.Name(), name)); err != nil {
+		return nil, err
+	}
+	return g.root.FS().Open(name)
 }
 
 func (d *drill) question(p plan.Plan) string {

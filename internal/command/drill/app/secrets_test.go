@@ -9,11 +9,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/mask"
 )
 
@@ -108,4 +110,18 @@ func TestReports_ShowNoSecret(t *testing.T) {
 	require.NoError(t, json.Unmarshal(reports[".json"], &read))
 	f := read.App("app").Findings[0]
 	require.Equal(t, []any{result.Failed, result.NoTimeout, reset, code}, []any{read.Verdict, f.Cause, f.Fault, f.Code})
+}
+
+func TestReadRequests_IncludesNoPasswordsOfPawskind(t *testing.T) {
+	root := t.TempDir()
+	require.NoError(t, os.CopyFS(root, fstest.MapFS{
+		".local/secrets.env": {Data: []byte("A=1")}, "order.json": {Data: []byte("{}")},
+		"order.http":  {Data: []byte("POST http://localhost/\n\n< order.json")},
+		"secret.http": {Data: []byte("POST http://localhost/\n\n< .local/secrets.env")},
+	}))
+	defer consent.Guard(consent.Question{}, nil)()
+	_, err := readRequests(root + "/order.http")
+	require.NoError(t, err)
+	_, err = readRequests(root + "/secret.http")
+	require.ErrorContains(t, err, "cannot read .local/secrets.env")
 }

@@ -87,7 +87,7 @@ func (f Finder) data(ctx context.Context) ([]Item, error) {
 		return nil, nil
 	}
 	place, err := datadir.Open(ctx, f.engine, f.Config)
-	if err != nil {
+	if err != nil || place.CheckAllowed() != nil {
 		return nil, err
 	}
 	out, err := place.Run(ctx, sizes)
