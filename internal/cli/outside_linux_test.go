@@ -96,9 +96,15 @@ var uses = map[string]use{
 	"folder that a recipe finds": {".", map[string]string{
 		"Dockerfile": "FROM node\nCOPY sub/ /\n", "sub": "->PATH",
 	}},
+	"migrations": {"empty", map[string]string{
+		project.File: "ports: auto\napps: {web: {path: ., migrations: 'PATH'}}", "compose.yaml": "services: {}",
+	}},
 	"claim": inSettings("", "spec: {apps: [{name: web, image: a, container: {mounts: "+
 		"[{path: /a, claim: ../../../../../outside/bin}]}}]}"),
 }
+
+// twisted are ways outside with ".." after a link. The system and filepath.Clean find different folders for them.
+var twisted = []string{"SHOP/below/..", "SHOP/deep/../../outside", "/proc/self/cwd/../outside"}
 
 // way returns a random path from the repository to a file of the folder outside, and adds the links that it needs.
 func way(random *rand.Rand, outside, target string, files map[string]string) string {
@@ -170,23 +176,29 @@ func TestCommands_TouchNothingOutsideWithoutConsent(t *testing.T) {
 	require.NoError(t, err)
 	lines := []string{
 		"up --dry-run", "init --print", "up", "images build web --set source=" + source, "diff", "ci --list -o json",
+		"db migrate new a", "cleanup --list",
 	}
 	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0", "NCPU": 8, "MemTotal": 34359738368}' ;;
 		ps*) ;;
 		*) exit 1 ;;`)
 	for i, name := range slices.Sorted(maps.Keys(uses)) {
-		for round := range 3 {
+		for round := range 3 + len(twisted) {
 			t.Run(fmt.Sprint(name, " ", round), func(t *testing.T) {
 				top := project.Resolve(t.TempDir())
 				t.Setenv("HOME", top+"/home")
 				t.Setenv("XDG_CONFIG_HOME", "")
 				writeTree(t, top+"/outside", markers)
+				require.NoError(t, os.Mkdir(top+"/outside/empty", 0o755))
 				files := map[string]string{
 					project.File: "ports: auto\ncompose: compose.yaml\n", "compose.yaml": plainService, "folder/a": "",
 					"Dockerfile": "FROM scratch\nCOPY . /\n", "own.yaml": "services: {own: {image: a}}",
 				}
 				path := "../outside/" + uses[name].target
-				if round > 0 {
+				switch {
+				case round >= 3:
+					files["deep"], files["below"], files["folder/inner/a"] = "->folder/inner", "->../outside/bin", ""
+					path = strings.Replace(twisted[round-3], "SHOP", top+"/shop", 1) + "/" + uses[name].target
+				case round > 0:
 					path = way(rand.New(rand.NewPCG(uint64(i), uint64(round))), top+"/outside", uses[name].target, files)
 				}
 				paths := strings.NewReplacer("PATH", path, "ABSOLUTE", top+"/outside/"+uses[name].target)

@@ -65,3 +65,29 @@ func TestBundle_MasksObjectsBeforeTheyAreQuoted(t *testing.T) {
 	require.Equal(t, []string{"postgres", "***", "***", "postgres"},
 		[]string{c.Name, c.Args[1], c.Env[0].Value, c.Env[1].Value})
 }
+
+func TestSettings_HaveNoShortOrFoldedSecret(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "pawskind.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(`name: shop # of the team
+apps:
+  web:
+    command: [run, --token, leak, --port, 80]
+    entrypoint: run --password leak
+    env:
+      SHARED: &shared leak
+      DB_PASSWORD: *shared
+      SMTP_PASS: >-
+        leak and
+        leak
+spec: {apps: [{env: [{name: API_KEY, value: leak}, {name: MODE, value: fast}]}]}
+`), 0o600))
+	b := newBundle("", mask.New())
+	content, err := b.settings(file)
+	require.NoError(t, err)
+	text, err := b.masked(content)
+	require.NoError(t, err)
+	require.NotContains(t, string(text), "leak")
+	for _, kept := range []string{"name: shop # of the team", "--port, 80", "value: fast"} {
+		require.Contains(t, string(text), kept)
+	}
+}

@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/paws360/pawskind/internal/command/status"
-	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -32,7 +31,7 @@ func Write(ctx context.Context, w *workspace.Workspace, file, version string) (R
 	}
 	b.add("versions.yaml", func() (any, error) { return status.ReadVersions(ctx, w, version), nil })
 	if w.Config.File != "" {
-		b.add("pawskind.yaml", func() (any, error) { return confined.ReadFile(w.Config.File) })
+		b.add("pawskind.yaml", func() (any, error) { return b.settings(w.Config.File) })
 	}
 	if client, err := w.Client(ctx); err == nil {
 		b.addCluster(ctx, w, client)

@@ -150,9 +150,13 @@ func change(path string, inside func(*os.Root, string) error, outside func() err
 	return err
 }
 
-// Exists reports whether a file or a folder has the path of these elements.
+// Exists reports whether a file or a folder has the path of these elements. A single one is taken as it is written.
 func Exists(elements ...string) bool {
-	_, err := os.Stat(filepath.Join(elements...))
+	path := filepath.Join(elements...)
+	if len(elements) == 1 {
+		path = elements[0]
+	}
+	_, err := os.Stat(path)
 	return err == nil
 }
 

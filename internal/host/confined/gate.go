@@ -2,6 +2,7 @@ package confined
 
 import (
 	"errors"
+	"path/filepath"
 	"slices"
 )
 
@@ -24,11 +25,22 @@ func Check(path string) error {
 	known.Lock()
 	gate := known.gate
 	known.Unlock()
-	if gate == nil || path == "" || !Exists(path) { // the reader reports a missing one
+	if gate == nil || path == "" {
 		return nil
 	}
-	return gate(path)
+	for _, spelling := range Spellings(path) {
+		if !Exists(spelling) { // the reader reports a missing one
+			continue
+		}
+		if err := gate(spelling); err != nil {
+			return err
+		}
+	}
+	return nil
 }
+
+// Spellings returns the paths that a library can open for one. With ".." after a link, they lead to different files.
+func Spellings(path string) []string { return slices.Compact([]string{path, filepath.Clean(path)}) }
 
 // Trust notes that pawskind has made a file or a folder itself. Links in it still lead to the gate.
 func Trust(path string) {

@@ -103,9 +103,7 @@ func (a *App) complete(root string) error {
 	if a.Path == "" {
 		return nil
 	}
-	if !filepath.IsAbs(a.Path) {
-		a.Path = filepath.Join(root, a.Path)
-	}
+	a.Path = absolute(root, a.Path)
 	if info, err := os.Stat(a.Path); err != nil || !info.IsDir() {
 		return fmt.Errorf("path is %s, which is not a folder", a.Path)
 	}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -175,4 +176,19 @@ func TestResolve_FollowsALinkThatDangles(t *testing.T) {
 	require.NoError(t, os.Symlink("loop", top+"/shop/loop"))
 	require.Equal(t, top+"/outside/sub", Resolve(top+"/shop/link/sub"))
 	require.Equal(t, top+"/shop/loop/a", Resolve(top+"/shop/loop/a"))
+}
+
+func TestLoad_HasOneMeaningForTheDataDir(t *testing.T) {
+	root := prepared(t, newMachine(t)+"/shop", nil).Root
+	require.NoError(t, os.MkdirAll(root+"/a/b", 0o755))
+	require.NoError(t, os.Symlink("a/b", root+"/deep"))
+	c, err := Load(root, nil, map[string]string{"dataDir": root + "/deep/../../other"})
+	require.NoError(t, err)
+	require.Equal(t, filepath.Dir(Resolve(c.ClusterData())), Resolve(c.DataDir))
+
+	if runtime.GOOS == "linux" {
+		require.NoError(t, os.Symlink("/proc/self/cwd", root+"/own"))
+		_, err = Load(root, nil, map[string]string{"dataDir": "own/data"})
+		require.ErrorContains(t, err, "another folder for each process")
+	}
 }

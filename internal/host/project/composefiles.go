@@ -1,9 +1,6 @@
 package project
 
-import (
-	"path/filepath"
-	"strings"
-)
+import "strings"
 
 // ComposeOptions are what docker compose gets by further --file and by --profile.
 type ComposeOptions struct {
@@ -20,9 +17,7 @@ var composeSetting = Setting{
 	set: func(c *Config, v string) error {
 		c.Compose, c.ComposeOptions.Files = "", nil
 		for i, file := range splitList(v) {
-			if !filepath.IsAbs(file) {
-				file = filepath.Join(c.Root, file)
-			}
+			file = absolute(c.Root, file)
 			if i == 0 {
 				c.Compose = file
 			} else {

@@ -264,6 +264,9 @@ func (c *Config) complete() error {
 	if err := folder(c.DataDir); err != nil {
 		return problem.New(problem.ConfigInvalid, "dataDir is %q and %s", c.DataDir, err)
 	}
+	if isOfProcess(c.DataDir) {
+		return problem.New(problem.ConfigInvalid, "dataDir is %q, which is another folder for each process", c.DataDir)
+	}
 	if c.Source == "" {
 		source, err := findSource()
 		if err != nil {

@@ -19,11 +19,23 @@ func Resolve(path string) string {
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real
 	}
+	real, _ := followLinks(path)
+	return real
+}
+
+// isOfProcess reports whether the way to a path has a link of /proc, which leads elsewhere for the container engine.
+func isOfProcess(path string) bool {
+	_, links := followLinks(path)
+	return slices.ContainsFunc(links, func(link string) bool { return Within("/proc", link) })
+}
+
+// followLinks returns a path without links, and the links on its way.
+func followLinks(path string) (real string, links []string) {
 	real, rest := ".", strings.Split(path, "/")
 	if filepath.IsAbs(path) {
 		real = "/"
 	}
-	for links := 0; len(rest) > 0; {
+	for len(rest) > 0 {
 		next := filepath.Join(real, rest[0])
 		rest = rest[1:]
 		target, err := os.Readlink(next)
@@ -31,14 +43,14 @@ func Resolve(path string) string {
 		case err != nil:
 			real = next
 			continue
-		case links == maxLinks: // a loop, which nothing can open
-			return path
+		case len(links) == maxLinks: // a loop, which nothing can open
+			return path, links
 		case filepath.IsAbs(target):
 			real = "/"
 		}
-		rest, links = append(strings.Split(target, "/"), rest...), links+1
+		rest, links = append(strings.Split(target, "/"), rest...), append(links, next)
 	}
-	return real
+	return real, links
 }
 
 // Private returns the paths with pawskind's data and passwords, without links. No service gets them.

@@ -140,8 +140,8 @@ func text(key, help string, field func(*Config) *string, check func(string) erro
 func path(key, help string, field func(*Config) *string) Setting {
 	return Setting{key, help,
 		func(c *Config, v string) error {
-			if v != "" && !filepath.IsAbs(v) {
-				v = filepath.Join(c.Root, v)
+			if v != "" {
+				v = absolute(c.Root, v)
 			}
 			*field(c) = v
 			return nil
@@ -206,4 +206,13 @@ func folder(v string) error {
 		return fmt.Errorf("must have no colon and no control character: a container engine ends a path there")
 	}
 	return nil
+}
+
+// absolute returns a path that starts in a folder, without "..". After a link, the system would take that for another
+// folder than filepath.Join does, so a check and a use could differ.
+func absolute(folder, path string) string {
+	if filepath.IsAbs(path) {
+		return filepath.Clean(path)
+	}
+	return filepath.Join(folder, path)
 }

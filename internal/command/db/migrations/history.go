@@ -8,6 +8,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/command/db/flyway"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -49,11 +50,15 @@ func (m *Migrations) Repair(ctx context.Context, file string) (entry flyway.Entr
 
 // Create writes an empty migration with the next version, and returns its path.
 func (m *Migrations) Create(description string) (string, error) {
-	files, err := flyway.Read(m.Folder)
+	folder, err := consent.Given(m.workspace.Config).Need(consent.Folder, m.Folder)
+	if err != nil {
+		return "", err
+	}
+	files, err := flyway.Read(folder.String())
 	if err != nil {
 		return "", problem.New(problem.MigrationInvalid, "cannot read the migrations").Because(err)
 	}
-	path := filepath.Join(m.Folder, flyway.NextName(files, description))
+	path := filepath.Join(folder.String(), flyway.NextName(files, description))
 	file, err := confined.OpenFile(path, os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
 		return "", problem.New(problem.FileFailed, "cannot write %s", project.Relative(path)).Because(err)

@@ -3,6 +3,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -65,11 +66,7 @@ type drill struct {
 
 // Drill tests the apps of a project, and writes the reports.
 func Drill(ctx context.Context, w *workspace.Workspace, ui workspace.User, o Options) (*Outcome, error) {
-	hide := w.Mask()
-	checked, err := o.Check(hide)
-	if err == nil {
-		err = w.FollowName(ctx) // before the lock, which belongs to a project
-	}
+	checked, err := o.checkFor(ctx, w) // before the lock, which belongs to a project
 	if err != nil {
 		return nil, err
 	}
@@ -109,9 +106,16 @@ func Drill(ctx context.Context, w *workspace.Workspace, ui workspace.User, o Opt
 	}
 	done := d.run.Result
 	done.Seconds = time.Since(done.Began).Round(100 * time.Millisecond).Seconds()
-	masked, pages := mask.Apply(hide, done), mask.Apply(hide, d.run.Pages).Value()
+	masked, pages := mask.Apply(checked.Mask, done), mask.Apply(checked.Mask, d.run.Pages).Value()
 	files, err := result.Save(o.Folder, masked)
 	return &Outcome{Result: masked, Files: files, Pages: pages, Failed: errors.Join(tidied, err)}, nil
+}
+
+// checkFor changes to the project whose cluster the command names, and calls Check with its mask.
+func (o Options) checkFor(ctx context.Context, w *workspace.Workspace) (runner.Options, error) {
+	followed := w.FollowName(ctx)
+	checked, err := o.Check(w.Mask())
+	return checked, cmp.Or(err, followed)
 }
 
 // Check checks all that needs no cluster, and returns the options of the runner. It adds the secrets of the command

@@ -16,6 +16,9 @@ import (
 	"github.com/paws360/pawskind/internal/command/drill/app/plan"
 	"github.com/paws360/pawskind/internal/command/drill/app/result"
 	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/engine/enginetest"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/mask"
 )
 
@@ -124,4 +127,19 @@ func TestReadRequests_IncludesNoPasswordsOfPawskind(t *testing.T) {
 	require.NoError(t, err)
 	_, err = readRequests(root + "/secret.http")
 	require.ErrorContains(t, err, "cannot read .local/secrets.env")
+}
+
+func TestCheckFor_KnowsTheSecretsOfTheNamedProject(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	shop := t.TempDir()
+	require.NoError(t, os.WriteFile(shop+"/.env", []byte("API_KEY=marker-of-shop"), 0o600))
+	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0"}' ;;
+		ps*) printf 'shop-control-plane\trunning\n' ;;
+		*.Mounts*) printf '/var/local/pawskind-owner`+shop+`/.local/data/shop\t/\n' ;;`)
+	elsewhere, err := project.Load(t.TempDir(), nil, map[string]string{"name": "shop", "provider": "docker"})
+	require.NoError(t, err)
+	checked, err := Options{Limit: DefaultLimit}.checkFor(t.Context(), &workspace.Workspace{Config: elsewhere})
+	require.NoError(t, err)
+	require.Equal(t, "sent ***", checked.Mask.Text("sent marker-of-shop"))
 }

@@ -65,8 +65,10 @@ func (g *includeGate) inAllFolders(value string, check func(base, path string) e
 		if !filepath.IsAbs(path) {
 			path = filepath.Join(base, value)
 		}
-		if err := check(base, path); err != nil {
-			return err
+		for _, spelling := range confined.Spellings(path) {
+			if err := check(base, spelling); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
