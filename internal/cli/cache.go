@@ -145,6 +145,9 @@ func (a *App) CacheGet(ctx context.Context, key string) error {
 
 // CacheEvict deletes the entries of a cache, a single key, or everything if the name is empty.
 func (a *App) CacheEvict(ctx context.Context, name string) error {
+	if _, _, err := a.OwnCluster(ctx); err != nil { // a copy of the project has the ports and passwords of the original
+		return err
+	}
 	if name == "" {
 		if err := a.ConfirmLoss("All keys in Redis will be deleted. Continue?"); err != nil {
 			return err

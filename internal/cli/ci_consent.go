@@ -31,7 +31,10 @@ func ciAccess(ctx context.Context, a *App) *containers.Access {
 	}
 	return &containers.Access{
 		Checkout: a.Config.ID(), Private: private,
-		Ask: func(wants []consent.Want) (consent.Grant, error) { return a.AskFor(ctx, confirm, wants) },
+		Ask: func(wants []consent.Want) error {
+			_, err := a.AskFor(ctx, confirm, wants)
+			return err
+		},
 	}
 }
 

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"net"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -39,4 +40,24 @@ func TestCI_KeepsNoSecretInItsCache(t *testing.T) {
 	content := u.read(strings.TrimPrefix(entries[0], u.top))
 	require.Contains(t, content, "late")
 	require.NotContains(t, content, "MARKER")
+}
+
+// A step could take the port from a .env file, and empty the database of the stack.
+func TestCI_AsksIfThePortOfAServiceIsTaken(t *testing.T) {
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer func() { _ = taken.Close() }()
+	_, port, _ := strings.Cut(taken.Addr().String(), ":")
+	u := newUntrusted(t)
+	u.job("services: {db: {image: postgres, ports: ['" + port + ":5432']}}, steps: [{run: 'true'}]")
+	u.fails("j runs although another server has the port " + port)
+}
+
+func TestCI_ShowsNoPasswordOfAServiceInItsPlan(t *testing.T) {
+	u := newUntrusted(t)
+	u.job("services: {db: {image: mysql, env: {MYSQL_ROOT_PASSWORD: leak, MYSQL_USER: shop}}}, steps: [{run: 'true'}]")
+	app := u.app()
+	app.Format = JSON
+	require.NoError(t, app.CI(t.Context(), ciOptions()))
+	require.Contains(t, printed(app), `{"MYSQL_ROOT_PASSWORD":"***","MYSQL_USER":"shop"}`)
 }

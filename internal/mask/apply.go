@@ -11,7 +11,8 @@ func (m Masked[T]) Value() T { return m.value }
 // Apply returns a deep copy of a report in which all text is masked, before any writer escapes or cuts it.
 //
 // Keys of maps, unexported fields and strings of a named type, which are enums, stay as they are. So does a field
-// with the tag `mask:"-"`. In one with `mask:"known"`, only known values are masked. The report must have no cycle.
+// with the tag `mask:"-"`. In one with `mask:"known"`, only known values are masked. In a map of texts with
+// `mask:"variables"`, the value of a secret's name is masked, too. The report must have no cycle.
 func Apply[T any](s *Set, report T) Masked[T] {
 	if s == nil {
 		panic("mask: a report has no mask")
@@ -61,7 +62,18 @@ func (s *Set) rewrite(v reflect.Value, hide func(string) string) {
 				s.rewrite(v.Field(i), s.Known)
 			default:
 				s.rewrite(v.Field(i), hide)
+				if field.Tag.Get("mask") == "variables" {
+					hideValues(v.Field(i).Interface().(map[string]string)) // it is a copy by now
+				}
 			}
+		}
+	}
+}
+
+func hideValues(variables map[string]string) {
+	for name, value := range variables {
+		if value != "" && hidesValue(name) && !placeholder.MatchString(value) {
+			variables[name] = Stars
 		}
 	}
 }

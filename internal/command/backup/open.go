@@ -3,7 +3,9 @@ package backup
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strconv"
 
@@ -36,6 +38,9 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 	if !info.IsDir() || isDumpFolder(path) {
 		return k.openFile(ctx, path)
 	}
+	if err := checkLinks(path); err != nil {
+		return nil, err
+	}
 	opened := &Opened{Draft: backupformat.Draft{Folder: path}}
 	opened.Manifest, err = backupformat.Read(path)
 	if err == nil {
@@ -48,6 +53,20 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 		return nil, problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
 	}
 	return opened, k.checkVersion(opened.PostgresVersion)
+}
+
+// checkLinks lets those files of a backup pass the gate that a link leads to. A repository can have made it.
+func checkLinks(folder string) error {
+	entries, _ := os.ReadDir(folder) // the manifest cannot be read then
+	for _, entry := range entries {
+		if entry.Type()&fs.ModeSymlink == 0 && confined.IsOwn(folder) {
+			continue
+		}
+		if err := confined.Check(filepath.Join(folder, entry.Name())); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (k Keeper) openFile(ctx context.Context, path string) (*Opened, error) {

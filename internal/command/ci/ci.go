@@ -109,7 +109,7 @@ type Job struct {
 type Service struct {
 	Name  string            `json:"name"`
 	Image string            `json:"image"`
-	Env   map[string]string `json:"env,omitempty"`
+	Env   map[string]string `json:"env,omitempty" mask:"variables"`
 	// Ports are "host:container" or "container", as in the workflow.
 	Ports   []string `json:"ports,omitempty"`
 	Options string   `json:"options,omitempty"`

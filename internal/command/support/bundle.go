@@ -54,8 +54,11 @@ func (b *bundle) add(name string, read func() (any, error)) {
 
 // masked returns the content of a part. Objects are masked before YAML quotes or folds their text.
 func (b *bundle) masked(part any) ([]byte, error) {
-	if text, isText := part.([]byte); isText {
+	switch text := part.(type) {
+	case []byte:
 		return []byte(b.hide.Text(string(text))), nil
+	case parsed:
+		return []byte(b.hide.Known(string(text))), nil
 	}
 	return yaml.Marshal(mask.Apply(b.hide, part).Value())
 }

@@ -74,6 +74,7 @@ apps:
     command: [run, --token, leak, --port, 80]
     entrypoint: run --password leak
     env:
+      # OLD_SECRET: leak
       SHARED: &shared leak
       DB_PASSWORD: *shared
       SMTP_PASS: >-
@@ -87,6 +88,7 @@ spec: {apps: [{env: [{name: API_KEY, value: leak}, {name: MODE, value: fast}]}]}
 	text, err := b.masked(content)
 	require.NoError(t, err)
 	require.NotContains(t, string(text), "leak")
+	require.NoError(t, yaml.Unmarshal(text, new(any)))
 	for _, kept := range []string{"name: shop # of the team", "--port, 80", "value: fast"} {
 		require.Contains(t, string(text), kept)
 	}

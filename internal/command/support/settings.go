@@ -12,15 +12,18 @@ import (
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
+// parsed is the text of a file whose secrets were masked by their keys.
+type parsed []byte
+
 // settings returns pawskind.yaml without its secrets. In its text, the mask could not tell a short password from prose.
-func (b *bundle) settings(file string) ([]byte, error) {
+func (b *bundle) settings(file string) (parsed, error) {
 	content, err := confined.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
 	var document yaml.Node
 	if err := yamltree.Unmarshal(content, &document); err != nil || document.IsZero() {
-		return content, err
+		return nil, err
 	}
 	b.hideNode(&document)
 	var out bytes.Buffer
@@ -34,6 +37,9 @@ func (b *bundle) settings(file string) ([]byte, error) {
 func (b *bundle) hideNode(node *yaml.Node) {
 	for _, inner := range node.Content {
 		b.hideNode(inner)
+	}
+	for _, comment := range []*string{&node.HeadComment, &node.LineComment, &node.FootComment} {
+		*comment, _ = mask.Variable(*comment)
 	}
 	switch node.Kind {
 	case yaml.MappingNode:

@@ -76,9 +76,6 @@ func (g Grant) Need(kind Kind, path string) (Path, error) {
 	return Given(g.config).Path(kind, path)
 }
 
-// Allows reports whether the user has agreed to a want that is no path.
-func (g Grant) Allows(want Want) bool { return slices.ContainsFunc(g.agreed, want.isIn) }
-
 // Sources returns an app with the paths that its build may read.
 func (g Grant) Sources(app project.App) (project.App, error) {
 	app.Uses = maps.Clone(app.Uses)

@@ -30,6 +30,7 @@ const (
 	NoPolicies     Kind = "no-network-policies"
 	Cluster        Kind = "cluster"
 	Port           Kind = "port"
+	TakenPort      Kind = "taken-port"
 	Secret         Kind = "secret"
 	Repository     Kind = "repository"
 )
@@ -74,6 +75,9 @@ func (w Want) String() string {
 		return "the data is kept in " + w.What
 	case Port:
 		return who + " publishes the port " + w.What + ", where other machines reach it"
+	case TakenPort:
+		return who + " runs although another server has the port " + w.What + " of its service. A step that takes " +
+			"that port from a file or a default reaches that server, and can delete its data"
 	case Secret:
 		return who + " reads your secret " + w.What
 	case Repository:

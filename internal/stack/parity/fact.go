@@ -53,6 +53,8 @@ type Facts struct {
 
 	// values are the values of secrets by their names. They never leave the process.
 	values map[string]string
+	// Hidden are further secret values, which are only masked.
+	Hidden []string `json:"-" mask:"-"`
 }
 
 // Add adds a fact. The first value of a key wins, so sources are read from the most to the least specific.
@@ -157,6 +159,7 @@ func (f *Facts) Merge(other Facts) {
 	for _, name := range other.Secrets {
 		f.AddSecret(name, other.values[name])
 	}
+	f.Hidden = append(f.Hidden, other.Hidden...)
 	if len(other.Behaviour) > 0 && f.Behaviour == nil {
 		f.Behaviour = map[string][]float64{}
 	}

@@ -71,6 +71,7 @@ func (f *Facts) LearnSecrets(hide *mask.Set) {
 	for _, fact := range f.Facts {
 		hide.Keep(fact.Key, fact.Source)
 	}
+	hide.Learn(f.Hidden...)
 	for name, value := range f.values {
 		hide.Learn(value)
 		hide.LearnVariable(name, value)

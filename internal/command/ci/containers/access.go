@@ -20,8 +20,8 @@ type Access struct {
 	Checkout string
 	// Private are the paths of pawskind's data and passwords, without links. No consent gives them.
 	Private []string
-	// Ask returns a grant with the wants, or an error.
-	Ask func(wants []consent.Want) (consent.Grant, error)
+	// Ask returns an error unless the user agrees to all wants.
+	Ask func(wants []consent.Want) error
 
 	mu     sync.Mutex
 	jobs   map[string]*Job
@@ -66,19 +66,18 @@ func (j *Job) Require(wants ...consent.Want) (err error) {
 	a := j.access
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	var grant consent.Grant
-	if a.Ask != nil && len(wants) > 0 {
-		grant, err = a.Ask(wants)
-	}
-	open := slices.DeleteFunc(slices.Clone(wants), grant.Allows)
-	if len(open) == 0 {
+	switch {
+	case len(wants) == 0:
 		return nil
+	case a.Ask == nil:
+		err = problem.New(problem.NotConfirmed, "you have not agreed to this: %s", wants[0])
+	default:
+		err = a.Ask(wants)
 	}
-	a.missed = append(a.missed, consent.Open(open, a.missed)...)
 	if err != nil {
-		return err
+		a.missed = append(a.missed, consent.Open(wants, a.missed)...)
 	}
-	return problem.New(problem.NotConfirmed, "you have not agreed to this: %s", open[0])
+	return err
 }
 
 // Secrets returns the secrets for a job in a container. The user's own need consent. The passwords of the stack are

@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/consent"
 )
 
-// Wants returns what the containers of the selected jobs want of this machine, as far as it is known before the run.
+// Wants returns what the selected jobs and their services want of this machine, as far as it is known before the run.
 func (o Options) Wants(plan *ci.Plan) (all []consent.Want, err error) {
 	if plan, err = schedule.Selected(plan, o.Selection); err != nil {
 		return nil, err
@@ -30,6 +30,8 @@ func (o Options) Wants(plan *ci.Plan) (all []consent.Want, err error) {
 			if services.InContainer(s, o.ServicesFrom) {
 				c := containers.Container{Service: true, Volumes: s.Volumes, Options: s.Options}
 				wants = append(wants, o.Access.Wants(job.Key, c)...)
+			} else {
+				wants = append(wants, services.TakenPorts(job, s)...)
 			}
 		}
 		for _, want := range wants {

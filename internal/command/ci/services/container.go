@@ -89,7 +89,7 @@ func (s *service) runContainer(ctx context.Context, e *engine.Engine) error {
 
 // runArguments returns the engine's arguments that start the container. exposed are the image's own ports.
 func (s *service) runArguments(e *engine.Engine, name, variables string, exposed []string) ([]string, error) {
-	args := []string{"--detach", "--label", label + "=" + s.job, "--env-file", variables}
+	args := []string{"--detach", "--label", label + "=" + s.job.Key, "--env-file", variables}
 	for _, m := range s.ports {
 		host := ""
 		if m.host != 0 {

@@ -10,6 +10,9 @@ import (
 	"runtime"
 	"strconv"
 	"sync"
+
+	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/host/consent"
 )
 
 const loopback = "127.0.0.1"
@@ -101,9 +104,34 @@ func (s *service) openPorts(own int, serve handler) (string, error) {
 		}
 		s.address.Ports[m.key()] = port
 		if m.host != 0 && m.host != port {
+			if err := s.access.Require(takenPort(s.job, m.host)...); err != nil {
+				return "", err
+			}
 			s.address.Redirects[hostPort("localhost", m.host)] = hostPort(loopback, port)
 			s.address.Redirects[hostPort(loopback, m.host)] = hostPort(loopback, port)
 		}
 	}
 	return strconv.Itoa(cmp.Or(s.address.Ports[strconv.Itoa(own)], s.address.Ports[s.ports[0].key()])), nil
+}
+
+// takenPort returns the want of a job whose service does not get its port. Only the workflow's own texts are redirected.
+// A job that names a container reaches its services by their names.
+func takenPort(job ci.Job, port int) []consent.Want {
+	if job.Container != "" {
+		return nil
+	}
+	return []consent.Want{{Kind: consent.TakenPort, What: strconv.Itoa(port), Service: job.Key}}
+}
+
+// TakenPorts returns those wants for a service in the stack, as far as its ports are taken now.
+func TakenPorts(job ci.Job, s ci.Service) (wants []consent.Want) {
+	ports, _ := mappings(s) // the job reports it
+	for _, m := range ports {
+		if listener, err := net.Listen("tcp", hostPort(loopback, m.host)); err == nil {
+			_ = listener.Close()
+		} else {
+			wants = append(wants, takenPort(job, m.host)...)
+		}
+	}
+	return wants
 }

@@ -4,8 +4,8 @@
 // A workflow defines the ports, users and databases of its services, and its steps use them.
 // Package services therefore opens each requested port on loopback, without TLS, and connects
 // clients with the workflow's user, password and database to the scratch database. If the port is
-// taken, for example by the environment itself, it opens another one and sets
-// ServiceAddress.Redirects. For clients that still connect directly to the environment (sslmode
+// taken, for example by the environment itself, it opens another one and sets ServiceAddress.Redirects, if the
+// user agrees. For clients that still connect directly to the environment (sslmode
 // prefer or require), the scratch database has the workflow's own names there if they are free.
 //
 // Differences from a container: the user is not a superuser, the server has the environment's
@@ -17,6 +17,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -80,7 +81,7 @@ var _ schedule.Services = (*Provider)(nil)
 // service is a service that starts for a job.
 type service struct {
 	ci.Service
-	job    string
+	job    ci.Job
 	access *containers.Job
 	ports  []mapping
 	log    io.Writer
@@ -102,7 +103,7 @@ func (p *Provider) Start(
 		if err != nil {
 			return nil, undo.run, err
 		}
-		all = append(all, service{Service: s, job: job.Key, access: access, ports: ports, log: log, undo: &undo})
+		all = append(all, service{Service: s, job: job, access: access, ports: ports, log: log, undo: &undo})
 	}
 	for _, port := range hostPorts(all) {
 		release, err := p.reservePort(ctx, port, log)
@@ -145,6 +146,9 @@ func (p *Provider) start(ctx context.Context, s *service) (string, error) {
 		at, start = env.Redis, s.redis
 	}
 	where, err := start(ctx, env)
+	if p, refused := errors.AsType[*problem.Problem](err); refused && p.Code == problem.NotConfirmed {
+		return "", err
+	}
 	if err != nil {
 		const message = "the service %s cannot use the stack's %s at %s"
 		return "", problem.New(problem.ServiceUnavailable, message, s.Name, kind, at).Because(err).

@@ -18,6 +18,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/engine"
 )
 
@@ -78,10 +79,10 @@ func TestMappings(t *testing.T) {
 func TestRunArguments(t *testing.T) {
 	s := service{
 		Service: ci.Service{Name: "db", Image: "mysql:8", Options: `--health-cmd "mysqladmin ping" --health-retries 5`},
-		job:     "test (1)", ports: []mapping{{3307, 3306}, {0, 33060}},
+		job:     ci.Job{Key: "test (1)"}, ports: []mapping{{3307, 3306}, {0, 33060}},
 	}
 	s.address.Host, s.Volumes, s.Command = "127.70.0.1", []string{"data:/var/lib/mysql"}, "mysqld --sql-mode 'a b'"
-	s.access = (&containers.Access{Checkout: "id"}).Job(s.job)
+	s.access = (&containers.Access{Checkout: "id"}).Job(s.job.Key)
 	args, err := s.runArguments(&engine.Engine{}, "n", "/tmp/e", []string{"3306"})
 	require.NoError(t, err)
 	require.Equal(
@@ -176,8 +177,14 @@ func TestOpenPorts_RedirectsTakenPorts(t *testing.T) {
 	var undo undoStack
 	defer undo.run()
 	echo := func(_ context.Context, c net.Conn) { _, _ = io.Copy(c, c) }
-	s := service{ports: []mapping{{asked, 5432}}, undo: &undo}
+	access := &containers.Access{}
+	s := service{ports: []mapping{{asked, 5432}}, undo: &undo, access: access.Job("test")}
 	s.address = schedule.ServiceAddress{Host: ownAddress(), Ports: map[string]int{}}
+	_, err = s.openPorts(5432, echo)
+	require.ErrorContains(t, err, "another server has the port "+strconv.Itoa(asked))
+	undo.run()
+
+	access.Ask = func([]consent.Want) error { return nil }
 	port, err := s.openPorts(5432, echo)
 	require.NoError(t, err)
 	address := s.address

@@ -45,10 +45,10 @@ func Running(ctx context.Context, w *workspace.Workspace) (services.Environment,
 	if env.PostgresPassword == "" || env.RedisPassword == "" {
 		return env, down
 	}
-	client, err := w.OwnClient(ctx) // a copy of the project has the ports and the passwords of the original
-	if err == nil {
-		err = env.Identify(ctx)
+	if err := env.Identify(ctx); err != nil {
+		return env, down.Because(err)
 	}
+	client, err := w.Client(ctx)
 	if err == nil {
 		err = w.CheckDatabasePorts(ctx, client)
 	}

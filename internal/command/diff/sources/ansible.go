@@ -116,6 +116,24 @@ func (l location) hostFacts(p *ansible.Project, component string, hosts []string
 // related are the first parts of the facts that belong to a component.
 var related = map[string][]string{"postgres": {"postgres", "patroni"}}
 
+// innerSecrets returns the secrets in the maps of a value, such as the passwords of a list of users.
+func innerSecrets(value any) (secrets []string) {
+	switch value := value.(type) {
+	case map[string]any:
+		for key, inner := range value {
+			if text, isText := inner.(string); isText && parity.IsSecret(key) {
+				secrets = append(secrets, text)
+			}
+			secrets = append(secrets, innerSecrets(inner)...)
+		}
+	case []any:
+		for _, inner := range value {
+			secrets = append(secrets, innerSecrets(inner)...)
+		}
+	}
+	return secrets
+}
+
 // useVariables adds what the names of variables say, unless a template was read completely.
 func (t *target) useVariables(component string, variables *ansible.Variables) {
 	for _, name := range variables.Names() {
@@ -125,7 +143,9 @@ func (t *target) useVariables(component string, variables *ansible.Variables) {
 			t.AddSecret(name, text)
 			continue
 		}
-		switch value := variables.Lookup(name).(type) {
+		whole := variables.Lookup(name)
+		t.Hidden = append(t.Hidden, innerSecrets(whole)...)
+		switch value := whole.(type) {
 		case map[string]any: // such as postgresql_parameters
 			for _, key := range slices.Sorted(maps.Keys(value)) {
 				t.useVariable(component, family(name)+key, value[key], v.Source)

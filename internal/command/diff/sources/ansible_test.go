@@ -1,6 +1,15 @@
 package sources
 
-import "testing"
+import (
+	"os"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/mask"
+	"github.com/paws360/pawskind/internal/stack/parity"
+)
 
 func TestTarget_AnsibleInventories(t *testing.T) {
 	const inventory = "[postgres]\ndb[1:3].example.org\n\n#[redis]\n#cache1\n\n[postgres]\ndb1.example.org\n"
@@ -62,4 +71,18 @@ func TestTarget_AnsibleInventories(t *testing.T) {
 			unread: []string{"no group of databases has hosts"},
 		},
 	})
+}
+
+func TestTarget_LearnsTheSecretsInListsOfAnsible(t *testing.T) {
+	root := t.TempDir()
+	require.NoError(t, os.CopyFS(root, fstest.MapFS{
+		"inventories/staging":            {Data: []byte("[postgres]\ndb1\n")},
+		"inventories/group_vars/all.yml": {Data: []byte("postgresql_users: [{name: shop, password: marker-inside}]")},
+	}))
+	place := Place{Root: root, Name: "staging", Rules: parity.BuiltIn()}
+	facts, err := Target(t.Context(), place, []string{root + "/inventories/staging"})
+	require.NoError(t, err)
+	hide := mask.New()
+	facts.LearnSecrets(hide)
+	require.Equal(t, "push shop ***", hide.Text("push shop marker-inside"))
 }

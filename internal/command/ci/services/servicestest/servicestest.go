@@ -15,8 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/paws360/pawskind/internal/command/ci"
+	"github.com/paws360/pawskind/internal/command/ci/containers"
 	"github.com/paws360/pawskind/internal/command/ci/schedule"
 	"github.com/paws360/pawskind/internal/command/ci/services"
+	"github.com/paws360/pawskind/internal/host/consent"
 )
 
 // loopback is where jobs on this machine reach services.
@@ -28,7 +30,10 @@ func Environment(t *testing.T, env services.Environment) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	provider := &services.Provider{Environment: func(context.Context) (services.Environment, error) { return env, nil }}
+	provider := &services.Provider{
+		Environment: func(context.Context) (services.Environment, error) { return env, nil },
+		Access:      &containers.Access{Ask: func([]consent.Want) error { return nil }},
+	}
 	before := leftovers(ctx, t, env)
 	t.Run("postgres under free names", func(t *testing.T) {
 		postgres(

@@ -1,0 +1,36 @@
+package backup
+
+import (
+	"errors"
+	"os"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
+)
+
+func TestOpen_FollowsNoLinkOutOfTheProjectUnasked(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	top := project.Resolve(t.TempDir())
+	manifest := &fstest.MapFile{Data: []byte(`{"format": 2, "redis": {"keys": 0}}`)}
+	require.NoError(t, os.CopyFS(top, fstest.MapFS{
+		"shop/fixture/manifest.json": manifest, "outside/manifest.json": manifest, "outside/redis.rdb": {},
+	}))
+	require.NoError(t, os.Symlink("../../outside/redis.rdb", top+"/shop/fixture/redis.rdb"))
+	require.NoError(t, os.Symlink("../outside", top+"/shop/linked"))
+	config, err := project.Load(top+"/shop", nil, nil)
+	require.NoError(t, err)
+	no := errors.New("no")
+	defer consent.Guard(consent.Question{Confirm: func(string) error { return no }, Notify: t.Logf}, nil)()
+	k := Keeper{Workspace: &workspace.Workspace{}}
+	k.Load(t.Context(), config)
+	for _, folder := range []string{"fixture", "linked"} {
+		_, err := k.Open(t.Context(), top+"/shop/"+folder)
+		require.ErrorIs(t, err, no, folder)
+	}
+}
