@@ -41,6 +41,9 @@ func ciAccess(ctx context.Context, a *App) *containers.Access {
 // askForWorkflow asks for what the containers of a plan want beyond the folders of their jobs.
 func askForWorkflow(ctx context.Context, a *App, o CIOptions, plan *ci.Plan) error {
 	wants, err := o.Wants(plan)
+	if !a.Asks || a.Yes { // the job can be skipped; if it runs, it needs the same consent
+		wants = slices.DeleteFunc(wants, func(want consent.Want) bool { return want.Kind == consent.TakenPort })
+	}
 	if err == nil && len(wants) > 0 {
 		_, err = a.AskFor(ctx, a.ConfirmLoss, wants)
 	}

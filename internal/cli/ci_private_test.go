@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"net"
 	"path/filepath"
 	"strings"
@@ -49,8 +50,12 @@ func TestCI_AsksIfThePortOfAServiceIsTaken(t *testing.T) {
 	defer func() { _ = taken.Close() }()
 	_, port, _ := strings.Cut(taken.Addr().String(), ":")
 	u := newUntrusted(t)
-	u.job("services: {db: {image: postgres, ports: ['" + port + ":5432']}}, steps: [{run: 'true'}]")
-	u.fails("j runs although another server has the port " + port)
+	u.job("if: false, services: {db: {image: postgres, ports: ['" + port + ":5432']}}, steps: [{run: 'true'}]")
+	app := u.app()
+	app.Asks, app.In = true, strings.NewReader("n\n")
+	require.Error(t, app.CI(t.Context(), ciOptions()))
+	require.Contains(t, fmt.Sprint(app.Err), "j runs although another server has the port "+port)
+	u.passes() // without a terminal, only a job that runs needs the answer
 }
 
 func TestCI_ShowsNoPasswordOfAServiceInItsPlan(t *testing.T) {

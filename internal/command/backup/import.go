@@ -71,7 +71,8 @@ func isDumpFolder(path string) bool {
 func openDump(path string) (in io.ReadCloser, size int64, err error) {
 	if !isDumpFolder(path) {
 		open := confined.Open
-		if strings.Contains(absolute(path), "/"+project.LocalFolder+"/backups/") { // no service gets these
+		real := project.Resolve(absolute(path))
+		if strings.Contains(real, "/"+project.LocalFolder+"/backups/") && confined.IsOwn(path) { // no service gets these
 			open = confined.OpenOwn
 		}
 		file, err := open(path)

@@ -35,11 +35,11 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 	if err != nil {
 		return nil, problem.New(problem.BackupMissing, "there is no backup, snapshot or file %s", path)
 	}
-	if !info.IsDir() || isDumpFolder(path) {
-		return k.openFile(ctx, path)
-	}
 	if err := checkLinks(path); err != nil {
 		return nil, err
+	}
+	if !info.IsDir() || isDumpFolder(path) {
+		return k.openFile(ctx, path)
 	}
 	opened := &Opened{Draft: backupformat.Draft{Folder: path}}
 	opened.Manifest, err = backupformat.Read(path)
@@ -55,9 +55,9 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 	return opened, k.checkVersion(opened.PostgresVersion)
 }
 
-// checkLinks lets those files of a backup pass the gate that a link leads to. A repository can have made it.
+// checkLinks lets those files in a folder pass the gate that a link leads to. A repository can have made it.
 func checkLinks(folder string) error {
-	entries, _ := os.ReadDir(folder) // the manifest cannot be read then
+	entries, _ := os.ReadDir(folder) // it can be a file
 	for _, entry := range entries {
 		if entry.Type()&fs.ModeSymlink == 0 && confined.IsOwn(folder) {
 			continue

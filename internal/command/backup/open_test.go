@@ -20,17 +20,22 @@ func TestOpen_FollowsNoLinkOutOfTheProjectUnasked(t *testing.T) {
 	manifest := &fstest.MapFile{Data: []byte(`{"format": 2, "redis": {"keys": 0}}`)}
 	require.NoError(t, os.CopyFS(top, fstest.MapFS{
 		"shop/fixture/manifest.json": manifest, "outside/manifest.json": manifest, "outside/redis.rdb": {},
+		"dump/toc.dat": {}, "shop/sub/.local/backups/a": {},
 	}))
 	require.NoError(t, os.Symlink("../../outside/redis.rdb", top+"/shop/fixture/redis.rdb"))
 	require.NoError(t, os.Symlink("../outside", top+"/shop/linked"))
+	require.NoError(t, os.Symlink("../dump", top+"/shop/dump"))
+	require.NoError(t, os.Symlink(top+"/outside/redis.rdb", top+"/shop/sub/.local/backups/x.sql"))
 	config, err := project.Load(top+"/shop", nil, nil)
 	require.NoError(t, err)
-	no := errors.New("no")
+	no := errors.New("the user does not agree")
 	defer consent.Guard(consent.Question{Confirm: func(string) error { return no }, Notify: t.Logf}, nil)()
 	k := Keeper{Workspace: &workspace.Workspace{}}
 	k.Load(t.Context(), config)
-	for _, folder := range []string{"fixture", "linked"} {
+	for _, folder := range []string{"fixture", "linked", "dump"} {
 		_, err := k.Open(t.Context(), top+"/shop/"+folder)
-		require.ErrorIs(t, err, no, folder)
+		require.ErrorContains(t, err, "agree", folder)
 	}
+	_, _, err = openDump(top + "/shop/sub/.local/backups/x.sql")
+	require.ErrorContains(t, err, "agree")
 }

@@ -74,7 +74,8 @@ apps:
     command: [run, --token, leak, --port, 80]
     entrypoint: run --password leak
     env:
-      # OLD_SECRET: leak
+      # name: API_KEY
+      # value: leak
       SHARED: &shared leak
       DB_PASSWORD: *shared
       SMTP_PASS: >-
@@ -89,7 +90,7 @@ spec: {apps: [{env: [{name: API_KEY, value: leak}, {name: MODE, value: fast}]}]}
 	require.NoError(t, err)
 	require.NotContains(t, string(text), "leak")
 	require.NoError(t, yaml.Unmarshal(text, new(any)))
-	for _, kept := range []string{"name: shop # of the team", "--port, 80", "value: fast"} {
+	for _, kept := range []string{"name: shop", "--port, 80", "value: fast"} {
 		require.Contains(t, string(text), kept)
 	}
 }

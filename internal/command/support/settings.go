@@ -38,9 +38,7 @@ func (b *bundle) hideNode(node *yaml.Node) {
 	for _, inner := range node.Content {
 		b.hideNode(inner)
 	}
-	for _, comment := range []*string{&node.HeadComment, &node.LineComment, &node.FootComment} {
-		*comment, _ = mask.Variable(*comment)
-	}
+	node.HeadComment, node.LineComment, node.FootComment = "", "", "" // they can have earlier secrets in any form
 	switch node.Kind {
 	case yaml.MappingNode:
 		hideVariable(yamltree.Text(yamltree.Get(node, "name")), yamltree.Get(node, "value"))

@@ -3,6 +3,7 @@ package services
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -10,6 +11,7 @@ import (
 	"runtime"
 	"strconv"
 	"sync"
+	"syscall"
 
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/host/consent"
@@ -104,7 +106,7 @@ func (s *service) openPorts(own int, serve handler) (string, error) {
 		}
 		s.address.Ports[m.key()] = port
 		if m.host != 0 && m.host != port {
-			if err := s.access.Require(takenPort(s.job, m.host)...); err != nil {
+			if err := s.access.Require(takenPort(s.job, m.host)); err != nil {
 				return "", err
 			}
 			s.address.Redirects[hostPort("localhost", m.host)] = hostPort(loopback, port)
@@ -114,24 +116,47 @@ func (s *service) openPorts(own int, serve handler) (string, error) {
 	return strconv.Itoa(cmp.Or(s.address.Ports[strconv.Itoa(own)], s.address.Ports[s.ports[0].key()])), nil
 }
 
-// takenPort returns the want of a job whose service does not get its port. Only the workflow's own texts are redirected.
-// A job that names a container reaches its services by their names.
-func takenPort(job ci.Job, port int) []consent.Want {
-	if job.Container != "" {
-		return nil
-	}
-	return []consent.Want{{Kind: consent.TakenPort, What: strconv.Itoa(port), Service: job.Key}}
+// takenPort returns the want of a job whose service does not get its port.
+func takenPort(job ci.Job, port int) consent.Want {
+	return consent.Want{Kind: consent.TakenPort, What: strconv.Itoa(port), Service: job.Key}
 }
 
 // TakenPorts returns those wants for a service in the stack, as far as its ports are taken now.
 func TakenPorts(job ci.Job, s ci.Service) (wants []consent.Want) {
 	ports, _ := mappings(s) // the job reports it
 	for _, m := range ports {
-		if listener, err := net.Listen("tcp", hostPort(loopback, m.host)); err == nil {
-			_ = listener.Close()
-		} else {
-			wants = append(wants, takenPort(job, m.host)...)
+		if isTaken(m.host) {
+			wants = append(wants, takenPort(job, m.host))
 		}
 	}
 	return wants
+}
+
+// checkOwnPorts needs consent if the service's name would lead a job in a container to another server. That can happen
+// only where all services share one loopback address.
+func (s *service) checkOwnPorts() error {
+	if s.job.Container == "" || s.address.Host != loopback {
+		return nil
+	}
+	ports := []int{map[string]int{kindPostgres: portPostgres, kindRedis: portRedis}[kindOf(s.Image)]}
+	for _, m := range s.ports {
+		ports = append(ports, m.container)
+	}
+	for _, port := range ports {
+		if isTaken(port) {
+			if err := s.access.Require(takenPort(s.job, port)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// isTaken reports whether a server has a port of loopback.
+func isTaken(port int) bool {
+	listener, err := net.Listen("tcp", hostPort(loopback, port))
+	if err == nil {
+		_ = listener.Close()
+	}
+	return errors.Is(err, syscall.EADDRINUSE)
 }

@@ -133,6 +133,9 @@ func InContainer(s ci.Service, from string) bool {
 
 // start starts a service and returns a description of its server.
 func (p *Provider) start(ctx context.Context, s *service) (string, error) {
+	if err := s.checkOwnPorts(); err != nil {
+		return "", err
+	}
 	if InContainer(s.Service, p.From) {
 		return "a container of " + s.Image, p.container(ctx, s)
 	}

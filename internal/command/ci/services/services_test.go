@@ -286,3 +286,17 @@ func TestUndoStack_RunsOnceInReverseOrder(t *testing.T) {
 	undo.run()
 	require.Equal(t, []int{2, 1, 0}, order)
 }
+
+// On macOS, the name of each service leads to 127.0.0.1.
+func TestStart_AsksIfTheNameOfAServiceLeadsToAnotherServer(t *testing.T) {
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer func() { _ = taken.Close() }()
+	s := service{
+		job: ci.Job{Container: "node"}, access: (&containers.Access{}).Job("test"),
+		ports: []mapping{{0, taken.Addr().(*net.TCPAddr).Port}}, address: schedule.ServiceAddress{Host: loopback},
+	}
+	require.ErrorContains(t, s.checkOwnPorts(), "another server has the port")
+	s.address.Host = "127.64.0.1"
+	require.NoError(t, s.checkOwnPorts())
+}

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -29,6 +30,9 @@ type Database struct {
 	password          string
 	superuserPassword string
 	caFile            string
+	workspace         *workspace.Workspace
+	// proven is set once CheckOwner has passed.
+	proven atomic.Bool
 }
 
 // OfProject returns the project's database with the login that its Compose file or pawskind sets.
@@ -42,7 +46,7 @@ func OfProject(ctx context.Context, w *workspace.Workspace) (*Database, error) {
 		host = "127.0.0.1"
 	}
 	d := &Database{
-		host: host, port: uint16(w.Config.Ports.Postgres), caFile: w.Config.CAFile(),
+		host: host, port: uint16(w.Config.Ports.Postgres), caFile: w.Config.CAFile(), workspace: w,
 		password: values[naming.KeyDatabasePassword], superuserPassword: values[naming.KeyPostgresPassword],
 	}
 	d.User, d.Name = w.DatabaseLogin()
@@ -62,7 +66,27 @@ func (d *Database) Admin(ctx context.Context) (*pgx.Conn, error) {
 	return d.open(ctx, patroni.Superuser, d.superuserPassword, "postgres")
 }
 
+// CheckOwner returns an error unless the port leads to this checkout's cluster. A copy of the project has the port, the
+// passwords and the CA of the original. No connection is made before it has passed.
+func (d *Database) CheckOwner(ctx context.Context) error {
+	if d.proven.Load() {
+		return nil
+	}
+	client, err := d.workspace.OwnClient(ctx)
+	if err == nil {
+		err = d.workspace.CheckDatabasePorts(ctx, client)
+	}
+	if err == nil || problem.Of(err)[0].Code == problem.OtherProject {
+		d.proven.Store(err == nil)
+		return err
+	}
+	return problem.New(problem.DatabaseUnreachable, "cannot connect to PostgreSQL at port %d", d.port).Because(err)
+}
+
 func (d *Database) open(ctx context.Context, user, password, name string) (*pgx.Conn, error) {
+	if err := d.CheckOwner(ctx); err != nil {
+		return nil, err
+	}
 	config, err := pgx.ParseConfig("sslmode=disable") // TLS is set below
 	if err != nil {
 		return nil, err

@@ -29,8 +29,10 @@ func awaitWrites(ctx context.Context, w *workspace.Workspace) error {
 	}
 	var stack services.Environment
 	if err := retry(ctx, func(ctx context.Context) (err error) {
-		stack, err = databases.Running(ctx, w)
-		return err
+		if stack, err = databases.Running(ctx, w); err != nil {
+			return err
+		}
+		return db.CheckOwner(ctx) // it can take longer than a write may
 	}); err != nil {
 		return err
 	}
