@@ -206,7 +206,7 @@ func (a *App) RotateCA(ctx context.Context, wait bool) error {
 
 // CA prints the CA certificate and writes it to .local/ca.crt.
 func (a *App) CA(ctx context.Context) error {
-	client, err := a.Client(ctx)
+	client, err := a.OwnOrNamedClient(ctx)
 	if err != nil {
 		return err
 	}

@@ -58,6 +58,13 @@ func TestCI_AsksIfThePortOfAServiceIsTaken(t *testing.T) {
 	u.passes() // without a terminal, only a job that runs needs the answer
 }
 
+func TestCI_PushesNothingIntoTheRepositoryOfTheUser(t *testing.T) {
+	u := newUntrusted(t)
+	u.job("steps: [{uses: actions/checkout@v4, with: {fetch-depth: 0}}, {run: 'git push origin HEAD:refs/heads/pages'}]")
+	require.Error(t, u.app().CI(t.Context(), ciOptions()))
+	require.NoFileExists(t, u.path("repo/.git/refs/heads/pages"))
+}
+
 func TestCI_ShowsNoPasswordOfAServiceInItsPlan(t *testing.T) {
 	u := newUntrusted(t)
 	u.job("services: {db: {image: mysql, env: {MYSQL_ROOT_PASSWORD: leak, MYSQL_USER: shop}}}, steps: [{run: 'true'}]")

@@ -155,9 +155,9 @@ func TestData_SurvivesHousekeeping(t *testing.T) {
 	require.NotContains(t, moved.run("up").stderr, "building")
 	require.NoDirExists(t, first.folder)
 	require.Contains(t, copied.try("reset", "--confirm", "yes-delete-all-data").stderr, "is a copy of "+moved.folder)
-	require.Contains(t, copied.try("down").stderr, "belongs to another project")
-	require.Contains(t, copied.try("cache", "flush").stderr, "belongs to another project")
-	require.Contains(t, copied.try("db", "run", "--", "true").stderr, "belongs to another project")
+	for _, line := range []string{"down", "cache flush", "db run -- true", "certs ca"} {
+		require.Contains(t, copied.try(strings.Fields(line)...).stderr, "belongs to another project", line)
+	}
 	require.Equal(t, "first", moved.sql("SELECT name FROM marks"))
 	require.Zero(t, unasked(moved).code, "the consent has moved, too")
 	moved.run("reset", "--confirm", "yes-delete-all-data")

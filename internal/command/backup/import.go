@@ -71,8 +71,8 @@ func isDumpFolder(path string) bool {
 func openDump(path string) (in io.ReadCloser, size int64, err error) {
 	if !isDumpFolder(path) {
 		open := confined.Open
-		real := project.Resolve(absolute(path))
-		if strings.Contains(real, "/"+project.LocalFolder+"/backups/") && confined.IsOwn(path) { // no service gets these
+		// The gate keeps backups from services. IsOwn tells the user's link to another disk from that of a repository.
+		if strings.Contains(absolute(path), "/"+project.LocalFolder+"/backups/") && confined.IsOwn(path) {
 			open = confined.OpenOwn
 		}
 		file, err := open(path)

@@ -8,11 +8,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -81,4 +83,18 @@ func AnyOther(folder, except string) bool {
 		}
 	}
 	return false
+}
+
+// SharingSecrets returns the folders of other data that the project's passwords open: that of its other names.
+func SharingSecrets(c *project.Config) []string {
+	folders, _ := confined.Glob(filepath.Join(c.Local(), "data"), "[^.]*")
+	for _, k := range project.AllKnown() {
+		if project.SameFolder(project.At(k.Folder).Local(), c.Local()) {
+			folders = append(folders, k.Data)
+		}
+	}
+	slices.Sort(folders)
+	return slices.DeleteFunc(slices.Compact(folders), func(folder string) bool {
+		return project.SameFolder(folder, c.ClusterData()) || !HasData(folder)
+	})
 }

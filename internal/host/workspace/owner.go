@@ -59,6 +59,14 @@ func (w *Workspace) OwnClient(ctx context.Context) (*kube.Client, error) {
 	return w.Client(ctx)
 }
 
+// OwnOrNamedClient also returns a client for another's cluster if the user has named it.
+func (w *Workspace) OwnOrNamedClient(ctx context.Context) (*kube.Client, error) {
+	if w.Config.Named() {
+		return w.Client(ctx)
+	}
+	return w.OwnClient(ctx)
+}
+
 // FollowName changes to the project of the cluster that the command names, so that restarts, drills and faults work
 // from every folder. Commands that delete databases stay with the project of their folder.
 func (w *Workspace) FollowName(ctx context.Context) error {
@@ -84,6 +92,7 @@ func (w *Workspace) FollowName(ctx context.Context) error {
 	}
 	config, err := project.Load(root, nil, map[string]string{"name": w.Config.Name, "provider": w.Config.Provider})
 	if err == nil {
+		w.Notify("The cluster %s belongs to %s: this command works on that project.", config.Name, root)
 		w.Load(ctx, config)
 	}
 	return err

@@ -3,7 +3,6 @@ package services
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -11,7 +10,7 @@ import (
 	"runtime"
 	"strconv"
 	"sync"
-	"syscall"
+	"time"
 
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/host/consent"
@@ -152,11 +151,11 @@ func (s *service) checkOwnPorts() error {
 	return nil
 }
 
-// isTaken reports whether a server has a port of loopback.
+// isTaken reports whether a server answers at a port of loopback. On macOS, listening there can succeed all the same.
 func isTaken(port int) bool {
-	listener, err := net.Listen("tcp", hostPort(loopback, port))
+	conn, err := net.DialTimeout("tcp", hostPort(loopback, port), time.Second)
 	if err == nil {
-		_ = listener.Close()
+		_ = conn.Close()
 	}
-	return errors.Is(err, syscall.EADDRINUSE)
+	return err == nil
 }

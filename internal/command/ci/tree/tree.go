@@ -90,7 +90,9 @@ func (s *Snapshot) clone(ctx context.Context, repo string) error {
 		_, err = Git(ctx, repo, "--git-dir", s.git(), "config", "remote.origin.url", login.ReplaceAllString(origin, "$1"))
 		return err
 	}
-	return nil
+	// The origin of the clone is the user's own repository, whose branches a job must not overwrite.
+	_, err = Git(ctx, repo, "--git-dir", s.git(), "config", "remote.origin.pushurl", "/the-repository-has-no-origin")
+	return err
 }
 
 // Checkout copies the wanted files into a folder with its own git folder. The other tracked files

@@ -48,11 +48,7 @@ func Running(ctx context.Context, w *workspace.Workspace) (services.Environment,
 	if err := env.Identify(ctx); err != nil {
 		return env, down.Because(err)
 	}
-	connect := w.OwnClient // a copy of the project has the ports and the passwords of the original
-	if config.Named() {
-		connect = w.Client
-	}
-	client, err := connect(ctx)
+	client, err := w.OwnOrNamedClient(ctx) // a copy of the project has the ports and the passwords of the original
 	if err == nil {
 		err = w.CheckDatabasePorts(ctx, client)
 	}

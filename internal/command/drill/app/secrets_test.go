@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"encoding/xml"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -139,7 +140,10 @@ func TestCheckFor_KnowsTheSecretsOfTheNamedProject(t *testing.T) {
 		*.Mounts*) printf '/var/local/pawskind-owner`+shop+`/.local/data/shop\t/\n' ;;`)
 	elsewhere, err := project.Load(t.TempDir(), nil, map[string]string{"name": "shop", "provider": "docker"})
 	require.NoError(t, err)
-	checked, err := Options{Limit: DefaultLimit}.checkFor(t.Context(), &workspace.Workspace{Config: elsewhere})
+	var note string
+	w := &workspace.Workspace{Config: elsewhere, Notify: func(f string, a ...any) { note = fmt.Sprintf(f, a...) }}
+	checked, err := Options{Limit: DefaultLimit}.checkFor(t.Context(), w)
 	require.NoError(t, err)
+	require.Contains(t, note, "belongs to "+shop)
 	require.Equal(t, "sent ***", checked.Mask.Text("sent marker-of-shop"))
 }

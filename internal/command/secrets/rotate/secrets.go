@@ -3,9 +3,12 @@ package rotate
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/rotation"
@@ -31,6 +34,9 @@ func Secrets(ctx context.Context, w *workspace.Workspace, user workspace.User, n
 	if err != nil {
 		return Rotated{}, err
 	}
+	if err := checkOtherData(w.Config, user.ConfirmLoss); err != nil {
+		return Rotated{}, err
+	}
 	const question = "%d secrets get new values. Apps restart, one pod at a time; nothing else restarts. Continue?"
 	if r.Env != nil && !user.Confirm(fmt.Sprintf(question, len(names))) {
 		return Rotated{}, problem.New(problem.Interrupted, "nothing was done")
@@ -40,6 +46,19 @@ func Secrets(ctx context.Context, w *workspace.Workspace, user workspace.User, n
 		return r.Run(ctx, names)
 	})
 	return Rotated{rotated, r.Env != nil, seconds}, err
+}
+
+// checkOtherData asks before a rotation locks out data that it does not reach, and refuses if a disk can have some.
+func checkOtherData(c *project.Config, confirm func(question string) error) error {
+	if err := datadir.Check(c); err != nil {
+		return err
+	}
+	others := datadir.SharingSecrets(c)
+	if len(others) == 0 {
+		return nil
+	}
+	return confirm(fmt.Sprintf("The data in %s keeps the old passwords, and cannot be used without them. "+
+		"Copy %s first if you need that data. Continue?", strings.Join(others, ", "), project.Relative(c.SecretsFile())))
 }
 
 // showPhase shows the phase of the rotation.
