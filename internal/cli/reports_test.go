@@ -131,7 +131,7 @@ func TestDiff_ShowsNoSecret(t *testing.T) {
 func TestSupport_ShowsNoSecret(t *testing.T) {
 	app, _ := withSecrets(t, map[string]string{
 		".env":       "API_TOKEN=marker-of-dotenv\nDB_PASSWORD=postgres",
-		project.File: "# postgres needs marker-of-dotenv, at amqp://u:marker-in-a-url@queue\nname: shop",
+		project.File: "spec: {note: 'postgres needs marker-of-dotenv, at amqp://u:marker-in-a-url@queue'}\nname: shop",
 	})
 	t.Setenv("PATH", "") // no engine
 	require.NoError(t, app.Support(t.Context(), "support.tar.gz"))
@@ -143,7 +143,7 @@ func TestSupport_ShowsNoSecret(t *testing.T) {
 	for archive := tar.NewReader(plain); err == nil; _, err = archive.Next() {
 		_, _ = io.Copy(&all, archive)
 	}
-	require.Contains(t, all.String(), "# postgres needs ***, at amqp://u:***@queue")
+	require.Contains(t, all.String(), "postgres needs ***, at amqp://u:***@queue")
 }
 
 func TestFail_ShowsNoSecret(t *testing.T) {
