@@ -16,7 +16,7 @@ const (
 )
 
 // checkLinks refuses a link anywhere between the data folder and the volumes of a cluster or of its snapshots. pawskind
-// makes none, but a repository can, and the engine would follow it as root. Links in a volume stay in their container.
+// makes none, but a repository can, and the engine would follow it as root. In a volume, a database can have links.
 func checkLinks(c *project.Config) error {
 	for path, levels := range map[string]int{
 		c.ClusterData(): dataLevels, c.Snapshots(): 0, filepath.Join(c.Snapshots(), c.Name): storeLevels,

@@ -1,7 +1,9 @@
 package datadir
 
 import (
+	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -49,6 +51,17 @@ func TestOpen_RefusesLinksAboveTheVolumes(t *testing.T) {
 		} else {
 			require.NoError(t, err, link)
 		}
+	}
+}
+
+func TestClaim_RefusesALinkOfARepositoryInAVolume(t *testing.T) {
+	for _, link := range []string{"shop/paws360/volume/pgdata/link", ".snapshots/shop/a/data/paws360/volume/link"} {
+		c := cloned(t)
+		create(t, filepath.Join(c.DataDir, link), t.TempDir())
+		require.NoError(t, exec.Command("git", "init", "-q", c.Root).Run())
+		require.NoError(t, Claim(c, errors.New), "a link that a database has made")
+		require.NoError(t, exec.Command("git", "-C", c.Root, "add", "data").Run())
+		require.ErrorContains(t, Claim(c, errors.New), "the repository has the link "+link)
 	}
 }
 

@@ -20,8 +20,12 @@ func Check(c *project.Config) error {
 	return c.CheckDataOwner()
 }
 
-// Claim is Check, but takes over data whose owner is gone or unknown, if the user agrees.
+// Claim is Check, but takes over data whose owner is gone or unknown, if the user agrees. It also refuses a link in a
+// volume, if a repository has brought it.
 func Claim(c *project.Config, confirm func(question string) error) error {
+	if err := project.CheckTracked(c.DataDir, c.Name, filepath.Base(c.Snapshots())); err != nil {
+		return err
+	}
 	err := Check(c)
 	var m marker
 	_, _ = readJSON(filepath.Join(c.DataDir, markerFile), &m) // Open reports an error

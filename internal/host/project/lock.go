@@ -33,9 +33,15 @@ func (c *Config) Prepare() error {
 
 // CheckLocal refuses a repository that has a link in the local folder of a project, or a submodule, which can have
 // links. They would lead pawskind to other files of the user. Nor may it choose the ID of its checkout.
-func CheckLocal(root string) error {
-	const path = ":(icase)" + LocalFolder // some file systems ignore the case
-	command := git.Command(context.Background(), root, "ls-files", "--stage", "-z", "--", path)
+func CheckLocal(root string) error { return CheckTracked(root, LocalFolder) }
+
+// CheckTracked is CheckLocal for other files of pawskind, by their names in a folder.
+func CheckTracked(root string, names ...string) error {
+	args := []string{"ls-files", "--stage", "-z", "--"}
+	for _, name := range names {
+		args = append(args, ":(icase)"+name) // some file systems ignore the case
+	}
+	command := git.Command(context.Background(), root, args...)
 	command.Env = append(command.Env, "GIT_LITERAL_PATHSPECS=0")
 	out, _ := command.Output() // it need not be a repository
 	for entry := range strings.SplitSeq(string(out), "\x00") {
