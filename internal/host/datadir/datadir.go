@@ -85,16 +85,10 @@ func AnyOther(folder, except string) bool {
 	return false
 }
 
-// SharingSecrets returns the folders of other data that the project's passwords open: that of its other names.
+// SharingSecrets returns the folders of other data that only the project's passwords open, or that can have some.
 func SharingSecrets(c *project.Config) []string {
-	folders, _ := confined.Glob(filepath.Join(c.Local(), "data"), "[^.]*")
-	for _, k := range project.AllKnown() {
-		if project.SameFolder(project.At(k.Folder).Local(), c.Local()) {
-			folders = append(folders, k.Data)
-		}
-	}
+	folders, unmounted := c.OtherData()
+	folders = append(slices.DeleteFunc(folders, func(folder string) bool { return !HasData(folder) }), unmounted...)
 	slices.Sort(folders)
-	return slices.DeleteFunc(slices.Compact(folders), func(folder string) bool {
-		return project.SameFolder(folder, c.ClusterData()) || !HasData(folder)
-	})
+	return slices.Compact(folders)
 }

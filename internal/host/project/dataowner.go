@@ -142,14 +142,32 @@ func (c *Config) ForgetDataOwner() {
 	}
 }
 
-// DataDirs returns each folder in which the checkout can have data, and whether all of their disks are mounted.
-func (c *Config) DataDirs() (folders []string, mounted bool) {
+// OtherData returns each folder in which the checkout can have the data of another name or dataDir. Those on a disk
+// that is not mounted are apart.
+func (c *Config) OtherData() (folders, unmounted []string) {
 	own := c.checkout()
-	folders, mounted = []string{c.DataDir, filepath.Join(c.Local(), "data")}, true
-	for _, h := range append(own.Former, own.Data) {
-		if h.Folder != "" {
-			folders, mounted = append(folders, h.Folder), mounted && !h.isUnmounted()
+	for _, h := range append(own.Former, own.Data, Holder{Folder: c.DataDir}, Holder{Folder: c.Local() + "/data"}) {
+		if h.isUnmounted() {
+			unmounted = append(unmounted, h.Folder)
+		}
+		entries, _ := os.ReadDir(h.Folder) // there need be none
+		for _, entry := range entries {
+			other := *c
+			other.DataDir, other.Name = h.Folder, entry.Name()
+			if other.Name[0] != '.' && !other.hasForeignData() {
+				folders = append(folders, other.ClusterData())
+			}
 		}
 	}
-	return folders, mounted
+	for _, k := range AllKnown() {
+		if SameFolder(At(k.Folder).Local(), c.Local()) {
+			folders = append(folders, k.Data)
+		}
+	}
+	return slices.DeleteFunc(folders, func(folder string) bool { return SameFolder(folder, c.ClusterData()) }), unmounted
+}
+
+func (c *Config) hasForeignData() bool {
+	p, isProblem := errors.AsType[*problem.Problem](c.CheckDataOwner())
+	return isProblem && p.Code == problem.OtherProject
 }

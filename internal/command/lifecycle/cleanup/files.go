@@ -87,7 +87,7 @@ func (f Finder) data(ctx context.Context) ([]Item, error) {
 		return nil, nil
 	}
 	place, err := datadir.Open(ctx, f.engine, f.Config)
-	if err != nil || place.CheckAllowed() != nil {
+	if err != nil || place.CheckAllowed() != nil { // then the project has never had data there
 		return nil, err
 	}
 	out, err := place.Run(ctx, sizes)

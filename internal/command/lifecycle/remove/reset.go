@@ -68,9 +68,7 @@ func deleteData(ctx context.Context, c *project.Config, data datadir.Place) erro
 
 // needsSecrets reports whether the project has other data, which only its passwords open. It can be in any dataDir.
 func needsSecrets(c *project.Config) bool {
-	folders, mounted := c.DataDirs()
-	return !mounted || slices.ContainsFunc(folders, func(folder string) bool { return datadir.AnyOther(folder, "") }) ||
-		slices.ContainsFunc(project.AllKnown(), func(k project.Known) bool {
-			return project.SameFolder(project.At(k.Folder).Local(), c.Local())
-		})
+	return len(datadir.SharingSecrets(c)) > 0 || slices.ContainsFunc(project.AllKnown(), func(k project.Known) bool {
+		return project.SameFolder(project.At(k.Folder).Local(), c.Local())
+	})
 }

@@ -28,3 +28,22 @@ func TestCheckOtherData_AsksIfAnotherNameHasData(t *testing.T) {
 	require.NoError(t, checkOtherData(shop, errors.New))
 	require.ErrorContains(t, checkOtherData(load("other"), errors.New), shop.ClusterData()+" keeps the old passwords")
 }
+
+func TestCheckOtherData_KnowsAFormerDataDirAndItsOwners(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	root, shared := t.TempDir(), t.TempDir()
+	start := func(root, name, dataDir string) *project.Config {
+		c, err := project.Load(root, nil, map[string]string{"name": name, "dataDir": dataDir})
+		require.NoError(t, err)
+		require.NoError(t, os.MkdirAll(filepath.Join(c.ClusterData(), "paws360/data-etcd-1/member"), 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(c.ClusterData(), datadir.Mark), nil, 0o644))
+		require.NoError(t, c.KeepDataOwner())
+		return c
+	}
+	start(t.TempDir(), "blog", shared)
+	first := start(root, "shop", shared)
+	require.NoError(t, checkOtherData(first, errors.New), "another checkout has its own passwords")
+	second := start(root, "shop", t.TempDir())
+	require.ErrorContains(t, checkOtherData(second, errors.New), "in "+first.ClusterData()+" keeps the old passwords")
+}
