@@ -1,7 +1,6 @@
 package project
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -37,17 +36,8 @@ func CheckLocal(root string) error { return CheckTracked(root, LocalFolder) }
 
 // CheckTracked is CheckLocal for other files of pawskind, by their names in a folder.
 func CheckTracked(root string, names ...string) error {
-	args := []string{"ls-files", "--stage", "-z", "--"}
-	for _, name := range names {
-		args = append(args, ":(icase)"+name) // some file systems ignore the case
-	}
-	command := git.Command(context.Background(), root, args...)
-	command.Env = append(command.Env, "GIT_LITERAL_PATHSPECS=0")
-	out, _ := command.Output() // it need not be a repository
-	for entry := range strings.SplitSeq(string(out), "\x00") {
-		mode, _, _ := strings.Cut(entry, " ")
-		_, name, _ := strings.Cut(entry, "\t")
-		kind := map[string]string{"120000": "link", "160000": "submodule"}[mode]
+	for _, entry := range git.Tracked(root, names...) {
+		name, kind := entry.Name, map[string]string{git.Link: "link", git.Submodule: "submodule"}[entry.Mode]
 		if strings.EqualFold(name, LocalFolder+"/"+checkoutFile) {
 			kind = "ID"
 		}

@@ -3,7 +3,6 @@ package secrets
 import (
 	"bufio"
 	"bytes"
-	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -54,12 +53,8 @@ func private(file string) (closed bool, err error) {
 	return true, nil
 }
 
-// tracked reports whether git tracks the file. It returns false outside of a repository, and in the
-// repository of another user, where git refuses to run.
-func tracked(file string) bool {
-	return git.Command(context.Background(), filepath.Dir(file), "ls-files", "--error-unmatch", "--", filepath.Base(file)).
-		Run() == nil
-}
+// tracked reports whether git tracks the file.
+func tracked(file string) bool { return len(git.Tracked(filepath.Dir(file), filepath.Base(file))) > 0 }
 
 func read(file string) ([]byte, error) {
 	content, err := confined.ReadOwn(file)
