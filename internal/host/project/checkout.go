@@ -30,7 +30,7 @@ type checkoutState struct {
 	Worktree string `json:"worktree,omitempty"`
 	// Data is the data folder with its disk, if it is outside of the project.
 	Data Holder `json:"data,omitzero"`
-	// Former are the data folders that it had before that one.
+	// Former are its other data folders. One in the project is relative to that.
 	Former []Holder `json:"former,omitempty"`
 }
 
@@ -93,11 +93,16 @@ func (c *Config) keepID() error {
 	if c.Worktree != nil && c.Name != c.Worktree.clusterName(c.Project) {
 		own.Worktree = c.Name
 	}
+	former := c.formerDataDirs(own.ID)
 	if confined.Exists(c.ClusterData()) && !Within(own.Folder, Resolve(c.DataDir)) && !c.lacksDisk(own) {
-		if own.Data.Folder != "" && own.Data.Folder != c.DataDir && !slices.Contains(own.Former, own.Data) {
-			own.Former = append(own.Former, own.Data)
-		}
+		former = slices.Insert(former, 0, own.Data)
 		own.Data = Holder{Folder: c.DataDir, Disk: holderAt(c.DataDir).Disk}
+	}
+	for _, h := range former {
+		isNoted := func(other Holder) bool { return other.Folder == h.Folder }
+		if h.Folder != "" && !isNoted(own.Data) && !slices.ContainsFunc(own.Former, isNoted) {
+			own.Former = append(own.Former, h)
+		}
 	}
 	if !reflect.DeepEqual(own, written) {
 		if err := writeJSON(file, own); err != nil {

@@ -1,7 +1,6 @@
 package project
 
 import (
-	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -105,11 +104,7 @@ func (c *Config) Unclaimed(last string) *problem.Problem {
 
 // hasOwnSecrets reports whether the project has a file of passwords that did not come with its repository.
 func (c *Config) hasOwnSecrets() bool {
-	if !confined.Exists(c.SecretsFile()) {
-		return false
-	}
-	tracked, _ := git.Command(context.Background(), c.Root, "ls-files", "--", LocalFolder+"/secrets.env").Output()
-	return len(tracked) == 0
+	return confined.Exists(c.SecretsFile()) && len(git.Tracked(c.Root, LocalFolder+"/secrets.env")) == 0
 }
 
 func (c *Config) foreignData(owner string) error {
@@ -147,6 +142,12 @@ func (c *Config) ForgetDataOwner() {
 func (c *Config) OtherData() (folders, unmounted []string) {
 	own := c.checkout()
 	for _, h := range append(own.Former, own.Data, Holder{Folder: c.DataDir}, Holder{Folder: c.Local() + "/data"}) {
+		if h.Folder == "" {
+			continue
+		}
+		if !filepath.IsAbs(h.Folder) {
+			h.Folder = filepath.Join(c.localOwner(), h.Folder)
+		}
 		if h.isUnmounted() {
 			unmounted = append(unmounted, h.Folder)
 		}
@@ -165,6 +166,26 @@ func (c *Config) OtherData() (folders, unmounted []string) {
 		}
 	}
 	return slices.DeleteFunc(folders, func(folder string) bool { return SameFolder(folder, c.ClusterData()) }), unmounted
+}
+
+// formerDataDirs returns the other data folders in which the checkout with an ID has last started.
+func (c *Config) formerDataDirs(id string) (former []Holder) {
+	for _, k := range AllKnown() {
+		here := SameFolder(k.Folder, c.localOwner())
+		if k.Checkout != id && (k.Checkout != "" || !here) || SameFolder(k.Data, c.ClusterData()) {
+			continue
+		}
+		h := Holder{Folder: filepath.Dir(k.Data)}
+		if relative, _ := filepath.Rel(k.Folder, h.Folder); filepath.IsLocal(relative) && (here || k.IsGone()) {
+			h.Folder = relative // it moves with the project
+		} else {
+			h.Disk = holderAt(h.Folder).Disk
+		}
+		if h.Folder != LocalFolder+"/data" {
+			former = append(former, h)
+		}
+	}
+	return former
 }
 
 func (c *Config) hasForeignData() bool {

@@ -48,3 +48,26 @@ func TestNeedsSecrets_RemembersAnEarlierDataDir(t *testing.T) {
 	require.NoError(t, os.MkdirAll(filepath.Join(first, c.Name, "paws360/data-postgres-0/pgdata"), 0o755))
 	require.True(t, needsSecrets(c))
 }
+
+func TestNeedsSecrets_RemembersADataDirInAProjectThatMoves(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	top := t.TempDir()
+	start := func(root, dataDir string) *project.Config {
+		require.NoError(t, os.MkdirAll(root, 0o755))
+		c, err := project.Load(root, nil, map[string]string{"name": "shop", "dataDir": filepath.Join(root, dataDir)})
+		require.NoError(t, err)
+		require.NoError(t, c.Prepare())
+		require.NoError(t, c.Known().Remember())
+		return c
+	}
+	first := start(top+"/old", "first")
+	require.NoError(t, os.MkdirAll(filepath.Join(first.ClusterData(), "paws360/data-postgres-0/pgdata"), 0o755))
+	start(top+"/old", "second")
+	require.NoError(t, os.Rename(top+"/old", top+"/new"))
+	c := start(top+"/new", "second")
+	c.Known().Forget()
+	require.True(t, needsSecrets(c))
+	require.NoError(t, os.RemoveAll(top+"/new/first"))
+	require.False(t, needsSecrets(c))
+}
