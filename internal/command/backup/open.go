@@ -58,6 +58,11 @@ func (k Keeper) Open(ctx context.Context, path string) (*Opened, error) {
 // checkLinks lets those files in a folder pass the gate that a link leads to. A repository can have made it.
 func checkLinks(folder string) error {
 	entries, _ := os.ReadDir(folder) // it can be a file
+	if len(entries) > 0 && !confined.IsOwn(folder) {
+		if err := confined.Check(folder); err != nil { // one answer covers its files
+			return err
+		}
+	}
 	for _, entry := range entries {
 		if entry.Type()&fs.ModeSymlink == 0 && confined.IsOwn(folder) {
 			continue

@@ -39,3 +39,18 @@ func TestOpen_FollowsNoLinkOutOfTheProjectUnasked(t *testing.T) {
 	_, _, err = openDump(top + "/shop/sub/.local/backups/x.sql")
 	require.ErrorContains(t, err, "agree")
 }
+
+func TestCheckLinks_AsksOnceForAFolderBehindALink(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	top := project.Resolve(t.TempDir())
+	require.NoError(t, os.CopyFS(top, fstest.MapFS{"shop/a": {}, "dumps/prod/toc.dat": {}, "dumps/prod/1.dat": {}}))
+	require.NoError(t, os.Symlink("../dumps", top+"/shop/dumps"))
+	config, err := project.Load(top+"/shop", nil, nil)
+	require.NoError(t, err)
+	questions := 0
+	defer consent.Guard(consent.Question{Confirm: func(string) error { questions++; return nil }, Notify: t.Logf}, nil)()
+	(&workspace.Workspace{}).Load(t.Context(), config)
+	require.NoError(t, checkLinks(top+"/shop/dumps/prod"))
+	require.Equal(t, 1, questions)
+}
