@@ -12,6 +12,15 @@ import (
 // CheckDatabasePorts returns an error if the cluster does not publish the databases on the configured ports, because
 // they were changed since. Another program could listen there and get their passwords.
 func (w *Workspace) CheckDatabasePorts(ctx context.Context, client *kube.Client) error {
+	return w.checkPorts(ctx, client, DatabasePorts(w.Config))
+}
+
+// CheckPostgresPort is CheckDatabasePorts for commands that leave Redis alone.
+func (w *Workspace) CheckPostgresPort(ctx context.Context, client *kube.Client) error {
+	return w.checkPorts(ctx, client, DatabasePorts(w.Config)[:1])
+}
+
+func (w *Workspace) checkPorts(ctx context.Context, client *kube.Client, wanted []cluster.PortMapping) error {
 	if err := w.Config.Unread; err != nil {
 		return err
 	}
@@ -26,7 +35,7 @@ func (w *Workspace) CheckDatabasePorts(ctx context.Context, client *kube.Client)
 	if err != nil {
 		return err
 	}
-	if ports := cluster.Without(DatabasePorts(w.Config), append(c.Published(ctx).Ports, record.Ports...)); len(ports) > 0 {
+	if ports := cluster.Without(wanted, append(c.Published(ctx).Ports, record.Ports...)); len(ports) > 0 {
 		return problem.New(problem.DatabaseUnreachable, "the cluster does not publish the database port %d", ports[0].Host).
 			Do("Run pawskind up")
 	}

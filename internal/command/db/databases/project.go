@@ -74,7 +74,7 @@ func (d *Database) CheckOwner(ctx context.Context) error {
 	}
 	client, err := d.workspace.OwnClient(ctx)
 	if err == nil {
-		err = d.workspace.CheckDatabasePorts(ctx, client)
+		err = d.workspace.CheckPostgresPort(ctx, client)
 	}
 	if err == nil || problem.Of(err)[0].Code == problem.OtherProject {
 		d.proven.Store(err == nil)
