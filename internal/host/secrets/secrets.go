@@ -180,3 +180,8 @@ func Equal(a, b string) bool {
 		return one[key] != other[key]
 	})
 }
+
+// IsInData reports whether a database stores a secret, so that its data opens only with that.
+func IsInData(key string) bool {
+	return strings.HasPrefix(key, "POSTGRES_") || strings.HasPrefix(key, "ETCD_")
+}

@@ -80,9 +80,7 @@ func Missing(config *project.Config, note func(format string, args ...any)) ([]s
 
 // checkLost returns an error if the project's data needs one of the missing secrets.
 func checkLost(config *project.Config, missing []string) error {
-	lost := slices.DeleteFunc(slices.Clone(missing), func(key string) bool {
-		return !strings.HasPrefix(key, "POSTGRES_") && !strings.HasPrefix(key, "ETCD_") // the databases store only these
-	})
+	lost := slices.DeleteFunc(slices.Clone(missing), func(key string) bool { return !secrets.IsInData(key) })
 	if len(lost) == 0 || !datadir.HasData(config.ClusterData()) {
 		return nil
 	}

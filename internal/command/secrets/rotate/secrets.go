@@ -3,12 +3,14 @@ package rotate
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/rotation"
@@ -34,7 +36,7 @@ func Secrets(ctx context.Context, w *workspace.Workspace, user workspace.User, n
 	if err != nil {
 		return Rotated{}, err
 	}
-	if err := checkOtherData(w.Config, user.ConfirmLoss); err != nil {
+	if err := checkOtherData(w.Config, names, user.ConfirmLoss); err != nil {
 		return Rotated{}, err
 	}
 	const question = "%d secrets get new values. Apps restart, one pod at a time; nothing else restarts. Continue?"
@@ -48,13 +50,13 @@ func Secrets(ctx context.Context, w *workspace.Workspace, user workspace.User, n
 	return Rotated{rotated, r.Env != nil, seconds}, err
 }
 
-// checkOtherData asks before a rotation locks out data that it does not reach, and refuses if a disk can have some.
-func checkOtherData(c *project.Config, confirm func(question string) error) error {
+// checkOtherData asks before a rotation locks out data that it does not reach. It refuses foreign data.
+func checkOtherData(c *project.Config, names []string, confirm func(question string) error) error {
 	if err := datadir.Check(c); err != nil {
 		return err
 	}
 	others := datadir.SharingSecrets(c)
-	if len(others) == 0 {
+	if len(others) == 0 || !slices.ContainsFunc(names, secrets.IsInData) {
 		return nil
 	}
 	return confirm(fmt.Sprintf("The data in %s keeps the old passwords, and cannot be used without them. "+

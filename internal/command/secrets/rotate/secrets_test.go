@@ -13,6 +13,8 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 )
 
+var password = []string{"POSTGRES_PASSWORD"}
+
 func TestCheckOtherData_AsksIfAnotherNameHasData(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("XDG_CONFIG_HOME", "")
@@ -25,8 +27,9 @@ func TestCheckOtherData_AsksIfAnotherNameHasData(t *testing.T) {
 	shop := load("shop")
 	require.NoError(t, datadir.Create(shop, consent.Given(shop), nil))
 	require.NoError(t, os.MkdirAll(filepath.Join(shop.ClusterData(), "paws360/data-etcd-1/member"), 0o755))
-	require.NoError(t, checkOtherData(shop, errors.New))
-	require.ErrorContains(t, checkOtherData(load("other"), errors.New), shop.ClusterData()+" keeps the old passwords")
+	require.NoError(t, checkOtherData(shop, password, errors.New))
+	require.ErrorContains(t, checkOtherData(load("other"), password, errors.New), shop.ClusterData()+" keeps the old")
+	require.NoError(t, checkOtherData(load("other"), []string{"JWT_SECRET"}, errors.New))
 }
 
 func TestCheckOtherData_KnowsAFormerDataDirAndItsOwners(t *testing.T) {
@@ -43,7 +46,7 @@ func TestCheckOtherData_KnowsAFormerDataDirAndItsOwners(t *testing.T) {
 	}
 	start(t.TempDir(), "blog", shared)
 	first := start(root, "shop", shared)
-	require.NoError(t, checkOtherData(first, errors.New), "another checkout has its own passwords")
+	require.NoError(t, checkOtherData(first, password, errors.New), "another checkout has its own passwords")
 	second := start(root, "shop", t.TempDir())
-	require.ErrorContains(t, checkOtherData(second, errors.New), "in "+first.ClusterData()+" keeps the old passwords")
+	require.ErrorContains(t, checkOtherData(second, password, errors.New), "in "+first.ClusterData()+" keeps the old")
 }
