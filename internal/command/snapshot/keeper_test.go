@@ -140,3 +140,26 @@ func TestReplace_KeepsTheDataThatARolledBackDrillReplaces(t *testing.T) {
 	require.NoDirExists(t, k.Store().Path("during-drill-1"))
 	require.FileExists(t, k.Store().Data(kept)+"/shop/data-a/present")
 }
+
+// The next start reads the note of a drill that was killed. Its proof tells which data the snapshot has.
+func TestBorrow_NotesWhetherTheDataWasPutBack(t *testing.T) {
+	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0"}' ;;
+		'image ls'*) echo redis:1 ;;`)
+	k := withSnapshots(t)
+	k.Notify = t.Logf
+	require.NoError(t, os.CopyFS(k.Config.ClusterData(), fstest.MapFS{datadir.Mark: {}, "shop/data-a/present": {}}))
+	require.NoError(t, os.WriteFile(k.Config.SecretsFile(), []byte("A=1\n"), 0o600))
+	require.NoError(t, k.Borrow(t.Context(), "before-drill-1"))
+	note, found := k.Config.Unfinished(project.Exchange)
+	require.True(t, found)
+	require.Contains(t, note.Exchanged, "before-drill-1 has what was written during it")
+	require.NoFileExists(t, filepath.Join(k.Config.ClusterData(), note.Proof))
+
+	c, _, err := k.OwnCluster(t.Context())
+	require.NoError(t, err)
+	env := render.Default()
+	env.Namespace = "shop"
+	_, err = k.swapVolumes(t.Context(), c, env, "before-drill-1")
+	require.NoError(t, err)
+	require.FileExists(t, filepath.Join(k.Config.ClusterData(), note.Proof))
+}

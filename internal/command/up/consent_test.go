@@ -17,6 +17,7 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
+	"github.com/paws360/pawskind/internal/host/engine/enginetest"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -148,6 +149,29 @@ func TestAskConsent_AsksOnceAndAgainForMore(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.RemoveAll(answers))
 	require.NotEmpty(t, moved.ask(false, nil), "a missing answer agrees to nothing")
+}
+
+func TestAskConsent_AsksWithoutAnAnswerAlthoughTheClusterRuns(t *testing.T) {
+	t.Setenv("KUBECONFIG", filepath.Join(t.TempDir(), "config"))
+	for _, isEarlier := range []bool{false, true} {
+		c := newClone(t, map[string]string{
+			"compose.yaml": "services: {web: {build: {context: ../home, dockerfile_inline: FROM a}}}",
+		})
+		w := c.open(nil)
+		require.NoError(t, w.Config.Prepare())
+		marks := "/var/local/pawskind-owner" + w.Config.ClusterData()
+		if !isEarlier {
+			marks += " /var/local/pawskind-checkout/" + w.Config.ID()
+		}
+		enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0"}' ;;
+			ps*) printf 'pawskind-control-plane\trunning\n' ;;
+			*.Mounts*) printf '%s\t/\n' `+marks+` ;;
+			*) exit 1 ;;`)
+		own, nodes, err := w.OwnCluster(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, []any{cluster.Running, isEarlier}, []any{cluster.StateOf(nodes), own.IsEarlier()})
+		require.Contains(t, c.ask(false, nil), "web is built from "+c.home)
+	}
 }
 
 func TestAskConsent_TakesOverTheAnswerOfAnEarlierRelease(t *testing.T) {

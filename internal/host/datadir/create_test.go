@@ -62,11 +62,12 @@ func TestCreate_AcceptsOnlyOwnFolders(t *testing.T) {
 func TestCreate_StaysInTheDataFolder(t *testing.T) {
 	c, outside := newProject(t), project.Resolve(t.TempDir())
 	require.NoError(t, os.Mkdir(outside+"/bin", 0o755))
-	require.NoError(t, Create(c, consent.Given(c), nil))
-	require.NoError(t, os.Symlink(outside, c.ClusterData()+"/link"))
+	require.NoError(t, Create(c, consent.Given(c), []string{"paws/volume"}))
+	require.NoError(t, os.Symlink(outside, c.ClusterData()+"/paws/volume/link"))
+	require.NoError(t, Check(c), "it would refuse a link above the volumes first")
 	up, err := filepath.Rel(c.ClusterData(), outside)
 	require.NoError(t, err)
-	for _, volume := range []string{up + "/bin", up + "/new", "link/bin", "link/new"} {
+	for _, volume := range []string{up + "/bin", up + "/new", "paws/volume/link/bin", "paws/volume/link/new"} {
 		require.Error(t, Create(c, consent.Given(c), []string{volume}), volume)
 	}
 	c.DataDir = outside + "/new"

@@ -125,6 +125,18 @@ func TestOpen_FollowsAMovedProjectAndRefusesACopy(t *testing.T) {
 	require.Len(t, abandoned, 1)
 }
 
+func TestFindAbandoned_LeavesOutTheVolumeOfADiskThatIsNotMounted(t *testing.T) {
+	p, volume, _ := inVolume(t)
+	require.NoError(t, os.WriteFile(volume+".label", []byte(p.Volume+"\t"+p.Folder+"\n"), 0o644))
+	holder := volumeToken(p.Volume).Registered()
+	holder.Disk = p.config.Root // it is no mount point
+	require.NoError(t, writeJSON(volumeToken(p.Volume).Register(), holder))
+	require.NoError(t, os.RemoveAll(p.config.Root))
+	abandoned, err := FindAbandoned(t.Context(), p.Engine)
+	require.NoError(t, err)
+	require.Empty(t, abandoned)
+}
+
 func TestOpen_RefusesTheFilesOfAClonedRepository(t *testing.T) {
 	p, _, _ := inVolume(t)
 	require.NoError(t, writeJSON(filepath.Join(p.Folder, journalFile), change{Verb: verbDelete, From: "../other"}))

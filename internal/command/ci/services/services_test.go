@@ -297,6 +297,9 @@ func TestStart_AsksIfTheNameOfAServiceLeadsToAnotherServer(t *testing.T) {
 		ports: []mapping{{0, taken.Addr().(*net.TCPAddr).Port}}, address: schedule.ServiceAddress{Host: loopback},
 	}
 	require.ErrorContains(t, s.checkOwnPorts(), "another server has the port")
+	p := Provider{Engine: func(context.Context) (*engine.Engine, error) { return nil, engine.ErrNone }}
+	_, err = p.start(t.Context(), &s)
+	require.ErrorContains(t, err, "another server has the port")
 	s.address.Host = "127.64.0.1"
 	require.NoError(t, s.checkOwnPorts())
 }

@@ -2,6 +2,7 @@ package rotate
 
 import (
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
@@ -10,7 +11,11 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/engine/enginetest"
+	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/secrets"
+	"github.com/paws360/pawskind/internal/host/workspace"
 )
 
 var password = []string{"POSTGRES_PASSWORD"}
@@ -49,4 +54,27 @@ func TestCheckOtherData_KnowsAFormerDataDirAndItsOwners(t *testing.T) {
 	require.NoError(t, checkOtherData(first, password, errors.New), "another checkout has its own passwords")
 	second := start(root, "shop", t.TempDir())
 	require.ErrorContains(t, checkOtherData(second, password, errors.New), "in "+first.ClusterData()+" keeps the old")
+}
+
+// refusing is a user who agrees to no loss.
+type refusing struct{ workspace.User }
+
+func (refusing) ConfirmLoss(question string) error { return errors.New(question) }
+
+func (refusing) Progress() *progress.Progress { return progress.New(io.Discard, progress.Style{}) }
+
+func TestSecrets_KeepsThePasswordsOfOtherDataWithoutConsent(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	t.Setenv("XDG_CONFIG_HOME", "")
+	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0"}' ;;`)
+	c, err := project.Load(t.TempDir(), nil, nil)
+	require.NoError(t, err)
+	require.NoError(t, os.MkdirAll(filepath.Join(c.DataDir, "other/paws360/data-etcd-1/member"), 0o755))
+	before, err := secrets.Ensure(c.SecretsFile())
+	require.NoError(t, err)
+	_, err = Secrets(t.Context(), &workspace.Workspace{Config: c, Notify: t.Logf}, refusing{}, nil)
+	require.ErrorContains(t, err, "other keeps the old passwords")
+	after, err := secrets.Read(c.SecretsFile())
+	require.NoError(t, err)
+	require.Equal(t, before, after)
 }
