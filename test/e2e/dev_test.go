@@ -132,7 +132,7 @@ func TestTC015RebuildOfTheBackend(t *testing.T) {
 func TestTC016Migrations(t *testing.T) {
 	in(t, alone, "restarts")
 	develop(t)
-	status := ok(t, "migrate", "status").stdout
+	status := ok(t, "migrate", "status", "--set", "ports.redis=1025").stdout // only the port of PostgreSQL counts
 	require.Equal(t, 2, strings.Count(status, "applied"), "the backend's Flyway has applied two:\n%s", status)
 
 	folder := filepath.Join(home, "apps/backend/db/migrations")
