@@ -91,12 +91,12 @@ func command(t *testing.T, folder string, env []string, name string, args ...str
 }
 
 // pathWithEngine returns a PATH variable with which a shell script runs before each call of the engine. The script can
-// change the arguments.
+// change the arguments, or call $engine itself.
 func pathWithEngine(t *testing.T, script string) string {
 	t.Helper()
 	program, err := exec.LookPath(engineName)
 	require.NoError(t, err)
-	folder, text := t.TempDir(), fmt.Appendf(nil, "#!/bin/sh\n%s\nexec %q \"$@\"\n", script, program)
+	folder, text := t.TempDir(), fmt.Appendf(nil, "#!/bin/sh\nengine=%q\n%s\nexec \"$engine\" \"$@\"\n", program, script)
 	require.NoError(t, os.WriteFile(filepath.Join(folder, engineName), text, 0o755))
 	return "PATH=" + folder + ":" + os.Getenv("PATH")
 }

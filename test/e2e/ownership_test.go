@@ -22,7 +22,8 @@ import (
 // onlyTheStandIns hides all images, and the containers and volumes of others, from commands that search the machine.
 const onlyTheStandIns = `case "$*" in
 "image ls "* | "images "* | "rmi "* | "network rm "*) exit ;;
-"ps "*label=* | "volume ls "*) set -- "$@" --filter name=pawskind-e2e-theirs ;;
+"volume ls "*) "$engine" "$@" | sed -n /pawskind-e2e-theirs/p; exit ;; # Podman would add what a filter matches
+"ps "*label=*) set -- "$@" --filter name=pawskind-e2e-theirs ;;
 esac`
 
 func engineDoes(t *testing.T, args ...string) string {

@@ -84,13 +84,12 @@ func (o *Owned) imageStore(ctx context.Context, node, image string) (string, err
 	return "", err
 }
 
-// ownerLabel marks the volumes of this user. Several users can share an engine.
+// ownerLabel marks those volumes of this user, and no others. Several users can share an engine.
 func ownerLabel() string { return fmt.Sprintf("pawskind.user=%d", os.Getuid()) }
 
-// stores returns the volumes of this user with the images of nodes.
+// stores returns the volumes of this user with the images of nodes. Podman 4.3 lists what any of two filters matches.
 func stores(ctx context.Context, e *engine.Engine) ([]string, error) {
-	out, err := e.Output(ctx, "volume", "ls", "--quiet",
-		"--filter", "label="+storeLabel, "--filter", "label="+ownerLabel())
+	out, err := e.Output(ctx, "volume", "ls", "--quiet", "--filter", "label="+ownerLabel())
 	return strings.Fields(string(out)), err
 }
 

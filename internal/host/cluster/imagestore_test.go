@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/paws360/pawskind/internal/host/engine/enginetest"
 )
 
 func TestIsStoreOf(t *testing.T) {
@@ -29,4 +31,12 @@ func TestUnused_KeepsVolumesOfExistingAndNewNodes(t *testing.T) {
 	now := time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
 	require.Equal(t, []string{"pawskind-images-a-worker", "pawskind-images-d-worker"},
 		unused(table, []string{"c-worker"}, now.Add(-time.Hour)))
+}
+
+func TestDeleteAllStores_LeavesThoseOfOtherUsersIfFiltersAddUp(t *testing.T) {
+	e := enginetest.New(t, "podman", `'volume ls'*label=pawskind.images*) echo mine theirs ;;
+		'volume ls'*label=`+ownerLabel()+`) echo mine ;;`)
+	DeleteAllStores(t.Context(), e.Engine)
+	require.Contains(t, e.Calls(), "volume rm mine")
+	require.NotContains(t, e.Calls(), "theirs")
 }
