@@ -114,7 +114,7 @@ func (o Outside) prepare(ctx context.Context, statements string) error {
 // postgresURL is the URL that a developer's tools use.
 func (o Outside) postgresURL() string {
 	options := "target_session_attrs=read-write&connect_timeout=2&application_name=drill" +
-		"&sslmode=verify-ca&require_auth=scram-sha-256"
+		"&sslmode=verify-ca&require_auth=scram-sha-256,none" // none, if the Compose file says "trust"
 	if o.CAFile != "" {
 		options += "&sslrootcert=" + url.QueryEscape(o.CAFile)
 	}
