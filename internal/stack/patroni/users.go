@@ -63,6 +63,14 @@ const (
 	accessTrust    = "trust"
 )
 
+// RequireAuth returns the methods of login that a client should accept of the server, as libpq's require_auth.
+func RequireAuth(spec v1alpha1.PostgresSpec) string {
+	if spec.Access == accessTrust {
+		return "scram-sha-256,none"
+	}
+	return "scram-sha-256"
+}
+
 // accessRules returns the lines of pg_hba.conf for connections that the environment allows besides those by password
 // and TLS. The first line that matches a connection counts, so they come before the general one.
 func accessRules(spec v1alpha1.PostgresSpec) []string {

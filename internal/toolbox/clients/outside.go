@@ -1,6 +1,7 @@
 package clients
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -19,6 +20,8 @@ import (
 // Outside describes how clients on the developer's machine reach the stack: through its published
 // ports. These clients keep running when the cluster stops.
 type Outside struct {
+	// RequireAuth has the methods of login that PostgreSQL may ask for. The default is scram-sha-256.
+	RequireAuth string
 	// Postgres and Redis are host:port, App is the URL of a page; empty if not published.
 	Postgres, Redis, App string
 	// CAFile contains the CA certificates that verify PostgreSQL.
@@ -114,7 +117,7 @@ func (o Outside) prepare(ctx context.Context, statements string) error {
 // postgresURL is the URL that a developer's tools use.
 func (o Outside) postgresURL() string {
 	options := "target_session_attrs=read-write&connect_timeout=2&application_name=drill" +
-		"&sslmode=verify-ca&require_auth=scram-sha-256,none" // none, if the Compose file says "trust"
+		"&sslmode=verify-ca&require_auth=" + cmp.Or(o.RequireAuth, "scram-sha-256")
 	if o.CAFile != "" {
 		options += "&sslrootcert=" + url.QueryEscape(o.CAFile)
 	}

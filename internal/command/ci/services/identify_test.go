@@ -43,5 +43,5 @@ func TestIdentify_SendsNoPasswordToOtherPrograms(t *testing.T) {
 	require.NoError(t, err)
 	require.NotNil(t, config.TLSConfig)
 	require.Empty(t, config.Fallbacks, "it never connects without TLS")
-	require.Equal(t, "scram-sha-256,none", config.RequireAuth)
+	require.Equal(t, "scram-sha-256", config.RequireAuth)
 }

@@ -75,7 +75,7 @@ func session(conn net.Conn, came chan map[string]string) {
 func TestPostgresProxy(t *testing.T) {
 	address, came := server(t)
 	proxy := &postgresProxy{
-		env:     Environment{Postgres: address, postgresAuth: "password"},
+		env:     Environment{Postgres: address, PostgresAuth: "password"},
 		want:    login{"postgres", "postgres", "test"},
 		scratch: login{user: "ci_1", password: "secret", database: "ci_2"},
 	}

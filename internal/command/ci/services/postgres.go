@@ -88,8 +88,7 @@ func configFor(env Environment, as login) (*pgx.ConnConfig, error) {
 	}
 	config.User, config.Password, config.Database = as.user, as.password, as.database
 	config.TLSConfig = env.PostgresTLS
-	// Neither method reveals the password. A stack asks for none if its Compose file says "trust".
-	config.RequireAuth = cmp.Or(env.postgresAuth, "scram-sha-256,none")
+	config.RequireAuth = cmp.Or(env.PostgresAuth, "scram-sha-256")
 	config.RuntimeParams["standard_conforming_strings"] = "on" // required by quoteLiteral
 	return config, nil
 }

@@ -10,7 +10,7 @@ import (
 
 func TestScratch_DropsNoDatabaseOfAnotherJob(t *testing.T) {
 	ctx := t.Context()
-	env := Environment{Postgres: built.Postgres(t), Superuser: "postgres"}
+	env := Environment{Postgres: built.Postgres(t), Superuser: "postgres", PostgresAuth: "none"}
 	// start makes a scratch database. If its run is killed, the connection ends and nothing is dropped.
 	start := func(database string, killed bool) *scratch {
 		admin, err := connectAdmin(ctx, env)

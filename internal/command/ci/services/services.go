@@ -53,8 +53,8 @@ type Environment struct {
 	// PostgresTLS verifies the server, because any program can listen on the port while the
 	// environment is down.
 	PostgresTLS *tls.Config
-	// postgresAuth replaces scram-sha-256 for the fake server in tests.
-	postgresAuth string
+	// PostgresAuth has the methods of login that the server may ask for. The default is scram-sha-256.
+	PostgresAuth string
 	// RedisTLS is the configuration for Redis. It is nil for plain text.
 	RedisTLS *tls.Config
 	// RedisUser can create users and access all databases. RedisPassword is its password.

@@ -38,6 +38,7 @@ func Running(ctx context.Context, w *workspace.Workspace) (services.Environment,
 	if err != nil {
 		return services.Environment{}, err
 	}
+	env.PostgresAuth = patroni.RequireAuth(spec.Spec.Postgres)
 	if spec.Spec.Redis.TLS {
 		env.RedisTLS = pki.TrustFile("localhost", config.CAFile())
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
+	"github.com/paws360/pawskind/internal/stack/patroni"
 	"github.com/paws360/pawskind/internal/stack/pki"
 	"github.com/paws360/pawskind/internal/toolbox/clients"
 )
@@ -15,8 +16,9 @@ import (
 func Outside(ctx context.Context, w *workspace.Workspace, env *v1alpha1.PawsEnvironment) clients.Outside {
 	values, _ := w.Credentials(ctx) // the clients report missing passwords
 	o := clients.Outside{
-		Secrets: clients.Secrets{Database: values[naming.KeyDatabasePassword], Redis: values[naming.KeyRedisPassword]},
-		CAFile:  w.Config.CAFile(),
+		RequireAuth: patroni.RequireAuth(env.Spec.Postgres),
+		Secrets:     clients.Secrets{Database: values[naming.KeyDatabasePassword], Redis: values[naming.KeyRedisPassword]},
+		CAFile:      w.Config.CAFile(),
 	}
 	for _, p := range kube.PublishedServices(env, w.Config) {
 		switch p.Name {
