@@ -23,7 +23,7 @@ func Tracked(folder string, names ...string) (entries []Entry) {
 	if err == nil {
 		folder, err = filepath.EvalSymlinks(folder)
 	}
-	top := topOf(folder) // git refuses to run in a committed folder that looks like a bare repository
+	top := Top(folder) // git refuses to run in a committed folder that looks like a bare repository
 	if err != nil || top == "" {
 		return nil
 	}
@@ -47,12 +47,14 @@ func Tracked(folder string, names ...string) (entries []Entry) {
 	return entries
 }
 
-// topOf returns the nearest folder with a .git, or "". No repository can have committed that.
-func topOf(folder string) string {
-	for ; folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
-		if _, err := os.Lstat(filepath.Join(folder, ".git")); err == nil {
+// Top returns the root of the repository that contains a folder, or "". No repository can have committed a .git.
+func Top(folder string) string {
+	for ; ; folder = filepath.Dir(folder) {
+		if _, err := os.Stat(filepath.Join(folder, ".git")); err == nil {
 			return folder
 		}
+		if folder == filepath.Dir(folder) {
+			return ""
+		}
 	}
-	return ""
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/git"
 )
 
 // tree is the part of a repository that can contain applications. Paths are relative to its root and have slashes.
@@ -131,23 +132,9 @@ type ignore struct {
 	tracked []string
 }
 
-// repository returns the root of the git repository that contains a folder, or an empty string.
-func repository(folder string) string {
-	for {
-		if _, err := os.Stat(filepath.Join(folder, ".git")); err == nil {
-			return folder
-		}
-		parent := filepath.Dir(folder)
-		if parent == folder {
-			return ""
-		}
-		folder = parent
-	}
-}
-
 func newIgnore(root string) ignore {
 	var i ignore
-	top := repository(root)
+	top := git.Top(root)
 	i.isRepository = top != ""
 	if top == "" {
 		top = root
