@@ -36,3 +36,10 @@ func TestOutside_UsesPublishedPorts(t *testing.T) {
 	require.Equal(t, "secret", o.Secrets.Database)
 	require.Equal(t, "other", o.Secrets.Redis)
 }
+
+func TestOutside_NeedsNoLoginWithTrust(t *testing.T) {
+	env := &v1alpha1.PawsEnvironment{}
+	env.Spec.Postgres.Access = "trust"
+	o := Outside(t.Context(), &workspace.Workspace{Config: &project.Config{Root: t.TempDir()}}, env)
+	require.Equal(t, "scram-sha-256,none", o.RequireAuth)
+}
