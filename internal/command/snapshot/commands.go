@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -75,6 +76,9 @@ func Restore(ctx context.Context, w *workspace.Workspace, user up.User, name str
 
 // Undo puts back the data that the last restore or drill has replaced, and starts the stack.
 func Undo(ctx context.Context, w *workspace.Workspace, user up.User) error {
+	if err := datadir.Claim(w.Config, user.ConfirmLoss); err != nil {
+		return err
+	}
 	k := Keeper{w}
 	list, err := k.List()
 	if err != nil {
@@ -99,6 +103,9 @@ func (k Keeper) restoreAndStart(ctx context.Context, user up.User, one snapshots
 		return err
 	}
 	if err := k.CheckRestore(one, env); err != nil {
+		return err
+	}
+	if err := k.confirmSecrets(filepath.Join(data, snapshotstore.SecretsFile), user.ConfirmLoss); err != nil {
 		return err
 	}
 	question := "All databases go back to %s, %s. Their present data is kept as another snapshot. Continue?"

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -101,6 +102,17 @@ func TestRestore_ChangesNothingWithoutConsent(t *testing.T) {
 	list, err := k.List()
 	require.NoError(t, err)
 	require.Len(t, list, 1)
+}
+
+func TestUndo_RefusesALinkOfARepository(t *testing.T) {
+	name := snapshotstore.BeforeRestore(time.Now())
+	k := withSnapshots(t, name)
+	volume := filepath.Join(k.Store().Data(name), "shop/data-a")
+	require.NoError(t, os.MkdirAll(volume, 0o755))
+	require.NoError(t, os.Symlink(t.TempDir(), filepath.Join(volume, "link")))
+	require.NoError(t, exec.Command("git", "init", "-q", k.Config.Root).Run())
+	require.NoError(t, exec.Command("git", "-C", k.Config.Root, "add", "--force", volume).Run())
+	require.ErrorContains(t, Undo(t.Context(), k.Workspace, refusing{}), "the repository has the link")
 }
 
 func TestCheckRestore_RefusesDataOfAnotherVersion(t *testing.T) {

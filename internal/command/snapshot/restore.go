@@ -33,6 +33,14 @@ func (k Keeper) CheckRestore(one snapshotstore.Snapshot, env *v1alpha1.PawsEnvir
 	return nil
 }
 
+// confirmSecrets asks before the secrets in a file replace those of the project, if other data needs these.
+func (k Keeper) confirmSecrets(file string, confirm func(question string) error) error {
+	if own := k.Config.SecretsFile(); !secrets.HasAny(own) || secrets.Equal(own, file) {
+		return nil
+	}
+	return datadir.ConfirmLockout(k.Config, confirm)
+}
+
 // Replace exchanges the present data and a copy of a snapshot: while the apps run on, if the cluster fits, or else
 // without a cluster. With move, it takes the snapshot itself, which is faster, unless the user has saved it: that one
 // stays, and others can share its files. It returns the name of the snapshot that has the present data now, if there

@@ -37,6 +37,9 @@ func CopyFromFirst(ctx context.Context, w *workspace.Workspace, user workspace.U
 	if !datadir.HasData(first.Config.ClusterData()) {
 		return problem.New(problem.EnvironmentMissing, "%s has no data to copy", settings.Root).Do("Leave out --copy-data")
 	}
+	if err := (Keeper{w}).confirmSecrets(first.Config.SecretsFile(), user.ConfirmLoss); err != nil {
+		return err
+	}
 	if err := first.CheckSave(); err != nil {
 		return err
 	}

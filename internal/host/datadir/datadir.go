@@ -5,6 +5,7 @@ package datadir
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -91,4 +92,15 @@ func SharingSecrets(c *project.Config) []string {
 	folders = append(slices.DeleteFunc(folders, func(folder string) bool { return !HasData(folder) }), unmounted...)
 	slices.Sort(folders)
 	return slices.Compact(folders)
+}
+
+// ConfirmLockout asks before the project's passwords are replaced, if other data opens only with them.
+func ConfirmLockout(c *project.Config, confirm func(question string) error) error {
+	others := SharingSecrets(c)
+	if len(others) == 0 {
+		return nil
+	}
+	files := filepath.Join(project.Relative(c.Local()), "secrets*.env") // an interrupted rotation leaves two
+	return confirm(fmt.Sprintf("The data in %s keeps the old passwords, and cannot be used without them. "+
+		"Copy %s first if you need that data. Continue?", strings.Join(others, ", "), files))
 }

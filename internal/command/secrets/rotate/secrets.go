@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/datadir"
@@ -55,12 +54,11 @@ func checkOtherData(c *project.Config, names []string, confirm func(question str
 	if err := datadir.Check(c); err != nil {
 		return err
 	}
-	others := datadir.SharingSecrets(c)
-	if len(others) == 0 || !slices.ContainsFunc(names, secrets.IsInData) {
-		return nil
+	interrupted, err := secrets.Previous(c.SecretsFile()) // any rotation deletes these
+	if err != nil || !slices.ContainsFunc(slices.Concat(names, secrets.Names(interrupted)), secrets.IsInData) {
+		return err
 	}
-	return confirm(fmt.Sprintf("The data in %s keeps the old passwords, and cannot be used without them. "+
-		"Copy %s first if you need that data. Continue?", strings.Join(others, ", "), project.Relative(c.SecretsFile())))
+	return datadir.ConfirmLockout(c, confirm)
 }
 
 // showPhase shows the phase of the rotation.

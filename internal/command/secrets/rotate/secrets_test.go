@@ -35,6 +35,12 @@ func TestCheckOtherData_AsksIfAnotherNameHasData(t *testing.T) {
 	require.NoError(t, checkOtherData(shop, password, errors.New))
 	require.ErrorContains(t, checkOtherData(load("other"), password, errors.New), shop.ClusterData()+" keeps the old")
 	require.NoError(t, checkOtherData(load("other"), []string{"JWT_SECRET"}, errors.New))
+
+	_, err := secrets.Ensure(shop.SecretsFile())
+	require.NoError(t, err)
+	require.NoError(t, secrets.Renew(shop.SecretsFile(), password))
+	require.ErrorContains(t, checkOtherData(load("other"), []string{"JWT_SECRET"}, errors.New), "keeps the old",
+		"the data needs what the interrupted rotation has set aside")
 }
 
 func TestCheckOtherData_KnowsAFormerDataDirAndItsOwners(t *testing.T) {
