@@ -31,6 +31,10 @@ func (a *App) Reset(ctx context.Context, confirmation string) error {
 	if err != nil {
 		return err
 	}
+	if remove.NeedsSecrets(a.Config) {
+		a.Done("Cluster and data are deleted (%.1f s). The secrets stay: another name or dataDir needs them.", seconds)
+		return nil
+	}
 	a.Done("Cluster, data and generated secrets are deleted (%.1f s).", seconds)
 	return nil
 }

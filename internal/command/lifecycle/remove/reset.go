@@ -60,14 +60,14 @@ func deleteData(ctx context.Context, c *project.Config, data datadir.Place) erro
 	store.RemoveEmpty()
 	c.ForgetDataOwner()
 	c.End(project.Upgrade, project.Restore, project.Exchange)
-	if needsSecrets(c) {
+	if NeedsSecrets(c) {
 		return nil
 	}
 	return secrets.DeleteGenerated(c.SecretsFile())
 }
 
-// needsSecrets reports whether the project has other data, which only its passwords open. It can be in any dataDir.
-func needsSecrets(c *project.Config) bool {
+// NeedsSecrets reports whether the project has other data, which only its passwords open. It can be in any dataDir.
+func NeedsSecrets(c *project.Config) bool {
 	return len(datadir.SharingSecrets(c)) > 0 || slices.ContainsFunc(project.AllKnown(), func(k project.Known) bool {
 		return project.SameFolder(project.At(k.Folder).Local(), c.Local())
 	})

@@ -21,15 +21,15 @@ func TestNeedsSecrets_LooksBeyondTheCurrentDataDir(t *testing.T) {
 		return c
 	}
 	scratch := load(map[string]string{"name": "scratch", "dataDir": t.TempDir()})
-	require.False(t, needsSecrets(scratch))
+	require.False(t, NeedsSecrets(scratch))
 
 	elsewhere := load(map[string]string{"dataDir": t.TempDir()}).Known()
 	require.NoError(t, elsewhere.Remember())
-	require.True(t, needsSecrets(scratch), "another environment of the checkout")
+	require.True(t, NeedsSecrets(scratch), "another environment of the checkout")
 	elsewhere.Forget()
 
 	require.NoError(t, os.MkdirAll(filepath.Join(load(nil).ClusterData(), "paws360/data-postgres-0/pgdata"), 0o755))
-	require.True(t, needsSecrets(scratch), "data in the default folder")
+	require.True(t, NeedsSecrets(scratch), "data in the default folder")
 }
 
 func TestNeedsSecrets_RemembersAnEarlierDataDir(t *testing.T) {
@@ -44,9 +44,9 @@ func TestNeedsSecrets_RemembersAnEarlierDataDir(t *testing.T) {
 		require.NoError(t, os.MkdirAll(c.ClusterData(), 0o755))
 		require.NoError(t, c.Prepare())
 	}
-	require.False(t, needsSecrets(c))
+	require.False(t, NeedsSecrets(c))
 	require.NoError(t, os.MkdirAll(filepath.Join(first, c.Name, "paws360/data-postgres-0/pgdata"), 0o755))
-	require.True(t, needsSecrets(c))
+	require.True(t, NeedsSecrets(c))
 }
 
 func TestNeedsSecrets_RemembersADataDirInAProjectThatMoves(t *testing.T) {
@@ -67,7 +67,7 @@ func TestNeedsSecrets_RemembersADataDirInAProjectThatMoves(t *testing.T) {
 	require.NoError(t, os.Rename(top+"/old", top+"/new"))
 	c := start(top+"/new", "second")
 	c.Known().Forget()
-	require.True(t, needsSecrets(c))
+	require.True(t, NeedsSecrets(c))
 	require.NoError(t, os.RemoveAll(top+"/new/first"))
-	require.False(t, needsSecrets(c))
+	require.False(t, NeedsSecrets(c))
 }
