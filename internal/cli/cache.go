@@ -95,7 +95,7 @@ func (a *App) CacheLs(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return a.Show(CacheList{list}, func(out io.Writer) {
+		return a.showVerbatim(CacheList{list}, func(out io.Writer) {
 			table := [][]string{{"CACHE", "ENTRIES", "SIZE", "TIME TO LIVE"}}
 			for _, c := range list {
 				table = append(table, []string{logs.Plain(c.Name), strconv.Itoa(c.Entries), size(c.Bytes), lives(c)})
@@ -125,7 +125,7 @@ func (a *App) CacheGet(ctx context.Context, key string) error {
 		if err != nil {
 			return err
 		}
-		return a.Show(entry, func(out io.Writer) {
+		return a.showVerbatim(entry, func(out io.Writer) {
 			life := "stays for ever"
 			if entry.TTL >= 0 {
 				life = fmt.Sprintf("expires in %.0f s", entry.TTL)

@@ -214,7 +214,9 @@ func (a *App) CA(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return a.Show(CAResult{content, a.Config.CAFile()}, func(out io.Writer) { _, _ = io.WriteString(out, content) })
+	return a.showVerbatim(CAResult{content, a.Config.CAFile()}, func(out io.Writer) {
+		_, _ = io.WriteString(out, content)
+	})
 }
 
 // Certificates returns the names of renewable certificates for shell completion.

@@ -210,7 +210,7 @@ func runWorkflow(ctx context.Context, a *App, p *pipeline.Pipeline, o CIOptions)
 			return err
 		}
 		plan = mask.Apply(a.Mask(), plan).Value()
-		err = a.Show(plan, func(out io.Writer) { view.Plan(out, ciStyle(a.UI), *plan, o.DryRun) })
+		err = a.showVerbatim(plan, func(out io.Writer) { view.Plan(out, ciStyle(a.UI), *plan, o.DryRun) })
 		return cmp.Or(err, o.Refuse(plan.NotReproduced))
 	}
 	if o.Secrets, err = secrets.Read(a.Config.SecretsFile()); err != nil {

@@ -102,7 +102,11 @@ func (p Provider) Run(ctx context.Context, load func() (*App, error), do func(*A
 	if one := problem.Of(err)[0]; one.Code == problem.NotConfirmed { // Docker Compose passes no --yes on
 		err = problem.New(one.Code, "%s", one.What).Do("Run pawskind up --databases-only, then start again")
 	}
-	p.send("error", problem.Of(err).Error())
+	message := problem.Of(err).Error()
+	if app != nil {
+		message = app.secrets().Known(message)
+	}
+	p.send("error", message)
 	return problem.Status(problem.Exit(err))
 }
 

@@ -29,7 +29,7 @@ open. Other users and web sites cannot open it without the printed link.`,
   pawskind dashboard --browser=false --port 9000`,
 		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
 			return app.Dashboard(c.Context(), dashboard.Options{
-				Root: app.Config.Root, Open: r.workspace, Command: r.pawskind(c),
+				Root: app.Config.Root, Open: r.workspace, Command: r.pawskind(c), Mask: app.secrets(),
 				Dial: func(ctx context.Context, w *workspace.Workspace) (*kube.Client, error) { return w.Client(ctx) },
 			}, port, browse)
 		}),

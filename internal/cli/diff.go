@@ -114,7 +114,7 @@ func (a *App) DiffExplain(ctx context.Context, key, target string) error {
 	if err != nil {
 		return err
 	}
-	return a.Show(e, func(out io.Writer) {
+	return a.showVerbatim(e, func(out io.Writer) {
 		_, _ = fmt.Fprintf(out, "%s\n\n%s\n\n", key, rule.Impact)
 		rows(out, "  ", [][]string{
 			{"here", cmp.Or(e.Here.Value, "not known"), e.Here.Source},

@@ -39,7 +39,7 @@ func (ui *UI) showDiff(masked mask.Masked[DiffResult], all bool) error {
 	if !all {
 		short.Equal, short.Unclassified = nil, nil
 	}
-	return ui.Show(short, func(out io.Writer) { ui.printDiff(out, r, all) })
+	return ui.showVerbatim(short, func(out io.Writer) { ui.printDiff(out, r, all) })
 }
 
 func (ui *UI) printDiff(out io.Writer, r DiffResult, all bool) {

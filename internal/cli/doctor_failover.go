@@ -15,7 +15,7 @@ func (a *App) DoctorFailover(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := a.Show(found, func(out io.Writer) { a.printFailover(out, found) }); err != nil {
+	if err := a.showVerbatim(found, func(out io.Writer) { a.printFailover(out, found) }); err != nil {
 		return err
 	}
 	return found.Problem

@@ -76,7 +76,7 @@ func (a *App) Drill(ctx context.Context, o database.Options) error {
 		return err
 	}
 	result := outcome.Result
-	if err := a.Show(result, func(out io.Writer) { a.printDrill(out, result, outcome.Files) }); err != nil {
+	if err := a.showVerbatim(result, func(out io.Writer) { a.printDrill(out, result, outcome.Files) }); err != nil {
 		return err
 	}
 	return errors.Join(outcome.Failed, result.Problem())

@@ -70,7 +70,8 @@ func (a *App) DrillApp(ctx context.Context, o appdrill.Options) error {
 	if err != nil {
 		return err
 	}
-	if err := a.Show(outcome.Result.Value(), func(out io.Writer) { a.printAppDrill(out, outcome) }); err != nil {
+	text := func(out io.Writer) { a.printAppDrill(out, outcome) }
+	if err := a.showVerbatim(outcome.Result.Value(), text); err != nil {
 		return err
 	}
 	return errors.Join(outcome.Result.Value().Problem(), outcome.Failed)

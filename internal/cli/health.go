@@ -139,10 +139,10 @@ func (ui *UI) printLastKnown(known *status.LastKnown) {
 	for _, c := range known.Conditions {
 		table = append(table, []string{c.Type, string(c.Status), c.Reason, c.Message})
 	}
-	rows(ui.Err, "  ", table)
+	rows(ui.masked(ui.Err), "  ", table)
 	table = nil
 	for _, p := range known.Pods {
 		table = append(table, []string{p.Name, p.State})
 	}
-	rows(ui.Err, "  ", table)
+	rows(ui.masked(ui.Err), "  ", table)
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/pmezard/go-difflib/difflib"
 	"github.com/spf13/cobra"
@@ -19,6 +20,8 @@ import (
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -98,9 +101,12 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 		return err
 	}
 	found.Stack.Notes = append(consent.NotRead(refused), found.Stack.Notes...)
+	config := project.At(folder)
+	config.Stack = found.Stack
+	ui.hide = sync.OnceValue((&workspace.Workspace{Config: config}).Mask)
 	result := InitResult{
 		File: filepath.Join(folder, project.File), State: InitPrinted, Compose: found.Draft.Compose,
-		Stack: withoutArguments(found.Stack), Wants: consent.OfFound(folder, found.Stack, refused),
+		Stack: withoutSecrets(found.Stack, ui.secrets()), Wants: consent.OfFound(folder, found.Stack, refused),
 	}
 	content := found.Draft.Render()
 	if ui.Format == Text {
@@ -118,7 +124,7 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 	return ui.Show(result, func(out io.Writer) {
 		switch result.State {
 		case InitPrinted:
-			_, _ = fmt.Fprint(out, content)
+			_, _ = fmt.Fprint(ui.Out, content) // the file must work, so it is not masked
 		case InitWritten:
 			_, _ = fmt.Fprintf(out, "%s Wrote %s. Start it: pawskind up\n", ui.Symbol("✓", "OK"), project.File)
 		case InitUnchanged:
@@ -143,11 +149,17 @@ func (ui *UI) ignoreLocal(folder string, stack project.Stack) {
 	}
 }
 
-// withoutArguments returns the stack without the arguments of builds and commands, which can contain secrets.
-func withoutArguments(stack project.Stack) project.Stack {
+// withoutSecrets returns the stack without the arguments of builds and commands, and with masked health checks.
+func withoutSecrets(stack project.Stack, hide *mask.Set) project.Stack {
 	stack.Apps = slices.Clone(stack.Apps)
 	for i := range stack.Apps {
-		stack.Apps[i].BuildArgs, stack.Apps[i].Entrypoint, stack.Apps[i].Command = nil, nil, nil
+		app := &stack.Apps[i]
+		app.BuildArgs, app.Entrypoint, app.Command = nil, nil, nil
+		if app.Container != nil && app.Container.HealthCheck != nil {
+			container, check := *app.Container, *app.Container.HealthCheck
+			check.Command = hide.Command(check.Command)
+			app.Container, container.HealthCheck = &container, &check
+		}
 	}
 	return stack
 }
@@ -202,7 +214,7 @@ func (ui *UI) showPlan(folder string, p plan.Plan) {
 		source = p.Draft.Compose
 	}
 	ui.Note("Found in %s:", source)
-	rows(ui.Err, "  ", planTable(folder, p))
+	rows(ui.masked(ui.Err), "  ", planTable(folder, p))
 	if len(p.Stack.Notes) == 0 {
 		ui.Note("")
 		return

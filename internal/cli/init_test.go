@@ -177,7 +177,7 @@ func TestUp_DryRunNeedsNoCluster(t *testing.T) {
 	require.Contains(t, out.String(), "# Variables of backend: DB_PASSWORD")
 	require.Contains(t, notes.String(), "MAIL_KEY has no value")
 	require.Regexp(t,
-		`(?m)^backend\n +build +.*backend/Dockerfile\n +command +npm start -- --key HIDDEN\n +ports +8080:8080$`,
+		`(?m)^backend\n +build +.*backend/Dockerfile\n +command +npm start -- --key \*{3}\n +ports +8080:8080$`,
 		notes.String())
 	require.NotContains(t, out.String()+notes.String(), "hunter2", "the value of a variable")
 	entries, err := os.ReadDir(folder)

@@ -3,7 +3,6 @@ package cli
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -11,7 +10,6 @@ import (
 	"strings"
 
 	"golang.org/x/term"
-	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -48,7 +46,7 @@ type UI struct {
 	Interrupted <-chan struct{}
 	// Rename, if set, replaces the names of commands in messages. A kubectl plugin is called in another way.
 	Rename func(string) string
-	// hide, if set, returns the mask for messages.
+	// hide, if set, returns the mask for messages and results.
 	hide func() *mask.Set
 }
 
@@ -92,9 +90,7 @@ func (ui *UI) message(text string) string {
 	if ui.Rename != nil {
 		text = ui.Rename(text)
 	}
-	if ui.hide != nil {
-		text = ui.hide().Known(text) // a remedy can have PASSWORD=VALUE, and the dashboard's link has a token
-	}
+	text = ui.secrets().Known(text) // a remedy can have PASSWORD=VALUE, and the dashboard's link has a token
 	return plain(text) + "\n"
 }
 
@@ -178,27 +174,6 @@ func (ui *UI) ask(question string) string {
 	case <-ui.Interrupted:
 		return ""
 	}
-}
-
-// Show prints a result as text, JSON or YAML.
-func (ui *UI) Show(result any, text func(io.Writer)) error {
-	var content []byte
-	var err error
-	switch ui.Format {
-	case JSON:
-		content, err = json.MarshalIndent(result, "", "  ")
-		content = append(content, '\n')
-	case YAML:
-		content, err = yaml.Marshal(result)
-	default:
-		text(ui.Out)
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("write the result: %w", err)
-	}
-	_, err = ui.Out.Write(content)
-	return err
 }
 
 const (

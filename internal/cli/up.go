@@ -92,7 +92,7 @@ func (ui *UI) showPreview(preview *up.Preview) error {
 	if ui.Format == Text && !ui.Quiet {
 		for _, s := range preview.Services {
 			ui.Note("%s", s.Name)
-			rows(ui.Err, "  ", s.Lines)
+			rows(ui.masked(ui.Err), "  ", s.Lines)
 		}
 		ui.Note("")
 	}

@@ -63,6 +63,16 @@ func (s *Set) isCommon(value string) bool {
 // LearnVariable learns the secrets of a variable or an HTTP header.
 func (s *Set) LearnVariable(name, value string) { s.Learn(SecretsIn(name, value)...) }
 
+// Value learns the secrets of a variable or a setting, and returns its value without them, however common they are.
+func (s *Set) Value(name, value string) string {
+	secrets := SecretsIn(name, value)
+	s.Learn(secrets...)
+	if value != "" && slices.Contains(secrets, value) && !placeholder.MatchString(value) {
+		return Stars
+	}
+	return s.Text(value)
+}
+
 // LearnCommand learns the secrets among the arguments of a command.
 func (s *Set) LearnCommand(words []string) {
 	for i, found := range findInCommand(words) {

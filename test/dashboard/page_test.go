@@ -19,6 +19,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // failover is when patroni-1 was frozen.
@@ -30,6 +31,7 @@ func serve(t *testing.T, env *v1alpha1.PawsEnvironment) (*dashboardtest.Cluster,
 	cluster := dashboardtest.Start(t, env, dashboardtest.Failover(env, failover))
 	client, folder := cluster.Client(t), t.TempDir()
 	server, err := dashboard.New(dashboard.Options{
+		Mask: mask.New(),
 		Open: func() (*workspace.Workspace, error) {
 			config, err := project.Load(folder, nil, map[string]string{"namespace": dashboardtest.Namespace})
 			return &workspace.Workspace{

@@ -72,12 +72,12 @@ func (s *Server) act(w http.ResponseWriter, request *http.Request) {
 	var wanted struct{ Command string }
 	err := json.NewDecoder(io.LimitReader(request.Body, 4096)).Decode(&wanted)
 	if err != nil {
-		answer(w, nil, problem.New(problem.Usage, "the request cannot be read").Because(err))
+		s.answer(w, nil, problem.New(problem.Usage, "the request cannot be read").Because(err))
 		return
 	}
 	arguments, err := argumentsOf(wanted.Command)
 	if err != nil {
-		answer(w, nil, err)
+		s.answer(w, nil, err)
 		return
 	}
 	command := s.command(context.WithoutCancel(request.Context()), append(arguments, "--yes", "--no-symbols")...)
@@ -85,7 +85,7 @@ func (s *Server) act(w http.ResponseWriter, request *http.Request) {
 	out, in := io.Pipe()
 	command.Stdout, command.Stderr = in, in
 	if err := command.Start(); err != nil {
-		answer(w, nil, problem.New(problem.General, "cannot run pawskind").Because(err))
+		s.answer(w, nil, problem.New(problem.General, "cannot run pawskind").Because(err))
 		return
 	}
 	var failure error

@@ -89,3 +89,23 @@ func TestState_FollowsTheEnvironment(t *testing.T) {
 	require.Equal(t, "the operator does not answer", strings.SplitN(state.Operator.What, ":", 2)[0])
 	require.Len(t, state.Components, 6, "the last known state stays")
 }
+
+func TestServer_ShowsNoSecretInTheStateOrAnError(t *testing.T) {
+	p := openPage(t)
+	p.cluster.Change(func(env *v1alpha1.PawsEnvironment) {
+		for i := range env.Status.Members {
+			env.Status.Members[i].Message = "refused marker-of-dotenv"
+		}
+	})
+	require.Equal(t, "refused ***", stream[State](p, "/api/state")().Components[0].Members[0].Message)
+
+	p = openPage(t)
+	p.server.open = func() (*workspace.Workspace, error) {
+		return nil, problem.New(problem.Usage, "marker-of-dotenv is no port")
+	}
+	var answer Trouble
+	require.NoError(t, json.NewDecoder(p.request("GET", "/api/services", "").Body).Decode(&answer))
+	require.Equal(t, "*** is no port", answer.What)
+	require.Equal(t, "*** is no port", stream[State](p, "/api/state")().Trouble.What)
+	require.Equal(t, "*** is no port", stream[Tail](p, "/api/tail")().Trouble.What)
+}

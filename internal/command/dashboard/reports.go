@@ -49,7 +49,7 @@ func (s *Server) reports(path ...string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		project, err := s.open()
 		if err != nil {
-			answer(w, nil, err)
+			s.answer(w, nil, err)
 			return
 		}
 		root, err := confined.OpenRoot(filepath.Join(append([]string{project.Config.Local()}, path...)...))

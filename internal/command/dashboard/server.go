@@ -19,6 +19,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/dashboard/web"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -32,12 +33,15 @@ type Options struct {
 	Dial func(context.Context, *workspace.Workspace) (*kube.Client, error)
 	// Command returns a command of pawskind for this project.
 	Command func(ctx context.Context, arguments ...string) *exec.Cmd
+	// Mask hides the project's secrets in errors and in the state.
+	Mask *mask.Set
 }
 
 // Server serves the dashboard of a project.
 type Server struct {
 	*connection
 	command  func(context.Context, ...string) *exec.Cmd
+	hide     *mask.Set
 	session  *session
 	listener net.Listener
 	handler  http.Handler
@@ -53,7 +57,7 @@ func New(o Options, port int) (*Server, error) {
 		return nil, fmt.Errorf("open a port for the dashboard: %w", err)
 	}
 	s := &Server{
-		connection: &connection{open: o.Open, dial: o.Dial}, command: o.Command,
+		connection: &connection{open: o.Open, dial: o.Dial}, command: o.Command, hide: o.Mask,
 		session: newSession(listener.Addr().String()), listener: listener,
 	}
 	s.handler = s.routes()
@@ -118,8 +122,10 @@ func (s *Server) routes() http.Handler {
 
 // api returns the functions that answer the page's requests.
 func (s *Server) api() map[string]http.HandlerFunc {
+	observer := newObserver(s.connection)
+	state := &feed{every: stateInterval, read: func(ctx context.Context) any { return s.masked(observer.read(ctx)) }}
 	handlers := map[string]http.HandlerFunc{
-		"GET /api/state":   (&feed{every: stateInterval, read: newObserver(s.connection).read}).serve,
+		"GET /api/state":   state.serve,
 		"GET /api/tail":    s.tail,
 		"POST /api/action": s.act,
 	}
@@ -142,14 +148,14 @@ func (s *Server) api() map[string]http.HandlerFunc {
 	} {
 		handlers["GET /api/"+path] = func(w http.ResponseWriter, request *http.Request) {
 			result, err := read(request)
-			answer(w, result, err)
+			s.answer(w, result, err)
 		}
 	}
 	return handlers
 }
 
 // answer writes a result as JSON, or why there is none.
-func answer(w http.ResponseWriter, result any, err error) {
+func (s *Server) answer(w http.ResponseWriter, result any, err error) {
 	w.Header().Set("Content-Type", "application/json")
 	if err != nil {
 		status := http.StatusBadGateway
@@ -157,7 +163,13 @@ func answer(w http.ResponseWriter, result any, err error) {
 			status = http.StatusBadRequest
 		}
 		w.WriteHeader(status)
-		result = troubleOf(err)
+		result = s.masked(troubleOf(err))
 	}
 	_ = json.NewEncoder(w).Encode(result)
+}
+
+// masked returns a state or an error as JSON, without the project's secrets.
+func (s *Server) masked(value any) json.RawMessage {
+	content, _ := s.hide.JSON(value) // these types have an encoding
+	return content
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // page is a browser that has opened the dashboard of a test.
@@ -40,6 +41,7 @@ func openPage(t *testing.T) *page {
 	client := p.cluster.Client(t)
 	var err error
 	p.server, err = New(Options{
+		Mask: mask.New("marker-of-dotenv"),
 		Open: func() (*workspace.Workspace, error) {
 			config, err := project.Load(p.folder, nil, map[string]string{"namespace": dashboardtest.Namespace})
 			return &workspace.Workspace{

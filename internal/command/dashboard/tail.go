@@ -38,7 +38,7 @@ const (
 func (s *Server) tail(w http.ResponseWriter, request *http.Request) {
 	events := newEventStream(w)
 	err := s.follow(request.Context(), request.URL.Query(), events)
-	if err == nil || events.send(Tail{Lines: []LogLine{}, Trouble: troubleOf(err)}) != nil {
+	if err == nil || events.send(s.masked(Tail{Lines: []LogLine{}, Trouble: troubleOf(err)})) != nil {
 		return
 	}
 	select {

@@ -102,10 +102,7 @@ func (b *bundle) hideContainers(pod *corev1.Pod) {
 // hideProgram learns the secrets of a container, and masks them where they are: the mask learns no common password.
 func (b *bundle) hideProgram(variables []corev1.EnvVar, commands ...[]string) {
 	for i, v := range variables {
-		secrets := mask.SecretsIn(v.Name, v.Value)
-		if b.hide.Learn(secrets...); v.Value != "" && slices.Contains(secrets, v.Value) {
-			variables[i].Value = mask.Stars
-		}
+		variables[i].Value = b.hide.Value(v.Name, v.Value)
 	}
 	for _, words := range commands {
 		b.hide.LearnCommand(words)

@@ -237,7 +237,7 @@ func TestPreview_ShowsNoSecretAndWritesNothing(t *testing.T) {
 			`environment: {PASSWORD: "${DB_PASSWORD}"}`),
 	})
 	p := c.preview()
-	require.Contains(t, string(p.YAML), "--token=HIDDEN")
+	require.Contains(t, string(p.YAML), "--token=***")
 	require.Contains(t, string(p.YAML), "path: /app/data/pawskind\n", "the data is covered")
 	require.Empty(t, p.Notes, "it has the special rights")
 	require.Contains(t, p.Addresses[0].Address, "0.0.0.0")

@@ -3,10 +3,7 @@ package up
 import (
 	"fmt"
 	"maps"
-	"path"
-	"regexp"
 	"slices"
-	"strings"
 
 	"sigs.k8s.io/yaml"
 
@@ -15,7 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
-	"github.com/paws360/pawskind/internal/stack/parity"
+	"github.com/paws360/pawskind/internal/mask"
 )
 
 // Preview is what a start would run. It has the names of variables, never their values.
@@ -46,14 +43,14 @@ func NewPreview(w *workspace.Workspace) (*Preview, error) {
 		return nil, err
 	}
 	stack := w.Config.Stack
-	hideSecrets(env, stack)
-	text, err := yaml.Marshal(env)
+	shown := withoutSecrets(env, w.Mask())
+	text, err := yaml.Marshal(shown)
 	if err != nil {
 		return nil, fmt.Errorf("write the environment: %w", err)
 	}
 	p := &Preview{Variables: map[string][]string{}, Notes: stack.Notes, Addresses: w.Addresses(env), YAML: text}
 	p.Notes = append(consent.NotRead(w.Config.Refused), p.Notes...)
-	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(stack, env)
+	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(stack, shown)
 	if stack.Postgres != nil {
 		for _, script := range stack.Postgres.InitScripts {
 			p.InitScripts = append(p.InitScripts, project.Relative(script))
@@ -74,70 +71,22 @@ func NewPreview(w *workspace.Workspace) (*Preview, error) {
 	return p, nil
 }
 
-// hiddenWord stands for the value of a secret.
-const hiddenWord = "HIDDEN"
-
-// hideSecrets replaces the values of secrets, which a Compose file can write into commands.
-func hideSecrets(env *v1alpha1.PawsEnvironment, stack project.Stack) {
-	secret := secretWords(stack)
-	if secret == nil {
-		return
-	}
+// withoutSecrets returns a masked copy of an environment. Commands, variables and settings can have secrets.
+func withoutSecrets(env *v1alpha1.PawsEnvironment, hide *mask.Set) *v1alpha1.PawsEnvironment {
+	env = env.DeepCopy()
 	for i := range env.Spec.Apps {
 		app := &env.Spec.Apps[i]
-		lists := []*[]string{&app.Command, &app.Args}
+		for j, v := range app.Env {
+			app.Env[j].Value = hide.Value(v.Name, v.Value)
+		}
+		words := hide.Command(slices.Concat(app.Command, app.Args)) // a flag of the one can have its value in the other
+		app.Command, app.Args = words[:len(app.Command)], words[len(app.Command):]
 		if app.Container != nil && app.Container.HealthCheck != nil {
-			lists = append(lists, &app.Container.HealthCheck.Command)
-		}
-		for _, words := range lists {
-			hidden := slices.Clone(*words)
-			for j := range hidden {
-				for secret.MatchString(hidden[j]) { // a match takes the character between two secrets
-					hidden[j] = secret.ReplaceAllString(hidden[j], "${1}"+hiddenWord+"${2}")
-				}
-			}
-			*words = hidden
+			copy(app.Container.HealthCheck.Command, hide.Command(app.Container.HealthCheck.Command))
 		}
 	}
-}
-
-var plainPath = regexp.MustCompile(`^(/[a-z]{1,12})+/[\w.-]+$`)
-
-// secretWords matches the values of secrets as whole words. A value that also stands in the open, such as the name of a
-// user or a service, is no secret. It is nil if there are none.
-func secretWords(stack project.Stack) *regexp.Regexp {
-	values, open := slices.Collect(maps.Values(render.ComposePasswords(stack))), map[string]bool{}
-	values = append(values, stack.Secrets...)
-	if db := stack.Postgres; db != nil {
-		open[db.User], open[db.Name] = true, true
+	for name, value := range env.Spec.Postgres.Parameters {
+		env.Spec.Postgres.Parameters[name] = hide.Value(name, value)
 	}
-	for _, app := range stack.Apps {
-		open[app.Name] = true
-		for _, word := range slices.Concat(app.Entrypoint, app.Command) {
-			if plainPath.MatchString(word) { // hiding a folder's name would show that it is a password
-				for name := range strings.SplitSeq(path.Dir(word), "/") {
-					open[name] = true
-				}
-			}
-		}
-		for name, value := range app.Env {
-			if parity.IsSecret(name) {
-				values = append(values, value)
-			} else {
-				open[value] = true
-			}
-		}
-	}
-	const shortest = 4 // the others are words such as "on"
-	values = slices.DeleteFunc(values, func(value string) bool {
-		return len(value) < shortest || open[value] || value == hiddenWord
-	})
-	if len(values) == 0 {
-		return nil
-	}
-	slices.SortFunc(values, func(a, b string) int { return len(b) - len(a) }) // a value can begin with another
-	for i := range values {
-		values[i] = regexp.QuoteMeta(string([]rune(values[i]))) // as a pattern reads bytes that are not UTF-8
-	}
-	return regexp.MustCompile(`(^|[^\w-]|-p)(?:` + strings.Join(values, "|") + `)($|[^\w-])`)
+	return mask.Apply(hide, env).Value()
 }

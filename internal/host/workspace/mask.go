@@ -36,6 +36,14 @@ func (w *Workspace) Mask() *mask.Set {
 		}
 		hide.LearnCommand(app.Entrypoint)
 		hide.LearnCommand(app.Command)
+		if app.Container != nil && app.Container.HealthCheck != nil {
+			hide.LearnCommand(app.Container.HealthCheck.Command)
+		}
+	}
+	if stack.Postgres != nil {
+		for name, value := range stack.Postgres.Parameters {
+			hide.LearnVariable(name, value)
+		}
 	}
 	learnSpec(hide, w.Config.Spec)
 	files, _ := confined.Glob(w.Config.Root, ".env*")
@@ -63,9 +71,9 @@ func (w *Workspace) LearnSecretsFile(hide *mask.Set) {
 	}
 }
 
-// namesOf returns the names of the project, and of its services, databases and users.
+// namesOf returns the names of the project, and of its folders, services, databases and users.
 func namesOf(config *project.Config) []string {
-	names := []string{config.Name, config.Namespace}
+	names := []string{config.Name, config.Namespace, config.Root, config.DataDir}
 	for _, app := range config.Stack.Apps {
 		names = append(append(names, app.Name), app.Aliases...)
 	}
