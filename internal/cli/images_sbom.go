@@ -46,7 +46,7 @@ func (a *App) ImagesSBOM(ctx context.Context, names []string, folder string) err
 	if err != nil {
 		return err
 	}
-	return a.Show(SBOMResult{bills}, func(out io.Writer) { showSBOMs(out, bills, len(names) == 1) })
+	return a.showVerbatim(SBOMResult{bills}, func(out io.Writer) { showSBOMs(out, bills, len(names) == 1) })
 }
 
 // kinds are the columns of the table: a kind of package and its heading.

@@ -102,7 +102,7 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 	}
 	found.Stack.Notes = append(consent.NotRead(refused), found.Stack.Notes...)
 	config := project.At(folder)
-	config.Stack = found.Stack
+	config.Name, config.Stack = found.Draft.Name, found.Stack
 	ui.hide = sync.OnceValue((&workspace.Workspace{Config: config}).Mask)
 	result := InitResult{
 		File: filepath.Join(folder, project.File), State: InitPrinted, Compose: found.Draft.Compose,
@@ -157,7 +157,7 @@ func withoutSecrets(stack project.Stack, hide *mask.Set) project.Stack {
 		app.BuildArgs, app.Entrypoint, app.Command = nil, nil, nil
 		if app.Container != nil && app.Container.HealthCheck != nil {
 			container, check := *app.Container, *app.Container.HealthCheck
-			check.Command = hide.Command(check.Command)
+			check.Command = hide.ServiceCommand(check.Command)
 			app.Container, container.HealthCheck = &container, &check
 		}
 	}

@@ -20,7 +20,7 @@ func (ui *UI) Show(result any, text func(io.Writer)) (err error) {
 	return ui.showVerbatim(result, func(out io.Writer) { text(ui.masked(out)) })
 }
 
-// showVerbatim is Show for a report that is masked already, and for data that the user has asked for.
+// showVerbatim is Show for a result that is masked already, quotes no project, or is data that the user asked for.
 func (ui *UI) showVerbatim(result any, text func(io.Writer)) error {
 	var content []byte
 	var err error

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -35,7 +36,6 @@ func TestProvider_ShowsNoSecretInAnError(t *testing.T) {
 }
 
 func TestInitAndDryRun_ShowNoSecret(t *testing.T) {
-	// The mask learns no value as short as "marker": only its place gives it away.
 	app, out := withSecrets(t, map[string]string{
 		project.File: "compose: compose.yaml",
 		".env":       "API_KEY=marker-of-dotenv",
@@ -64,8 +64,17 @@ func TestInitAndDryRun_ShowNoSecret(t *testing.T) {
 
 func TestDryRun_ShowsNoSecretOfTheSpec(t *testing.T) {
 	app, out := withSecrets(t, map[string]string{project.File: `spec:
+  postgres: {parameters: {app.jwt_secret: marker-of-a-setting}}
   apps: [{name: job, image: a, port: 80, env: [{name: PASSWORD, value: marker}, {name: TOKEN, value: $(PASSWORD)}]}]`})
 	require.NoError(t, app.Up(t.Context(), UpOptions{DryRun: true}))
+	app.Note("marker-of-a-setting")
 	require.NotContains(t, out.String(), "marker")
 	require.Contains(t, out.String(), "value: $(PASSWORD)")
+}
+
+func TestInit_ShowsANameThatIsAlsoAPassword(t *testing.T) {
+	var notes bytes.Buffer
+	ui := &UI{Out: io.Discard, Err: &notes, Format: Text}
+	require.NoError(t, ui.Init(t.Context(), shopFolder(t), InitOptions{Name: "hunter2"}))
+	require.Contains(t, notes.String(), "name: hunter2")
 }

@@ -17,7 +17,8 @@ const (
 // commonWords are passwords of development that are also words of reports and logs.
 var commonWords = strings.Fields(`postgres postgresql password passwords database sentinel localhost production
 	development disabled required optional undefined username administrator application keycloak rabbitmq wordpress
-	elasticsearch clickhouse authorization connection internal external standard replication replicator pawskind paws360`)
+	elasticsearch clickhouse authorization connection internal external standard replication replicator pawskind paws360
+	environment degraded unhealthy unchanged streaming failover`)
 
 var (
 	letters = regexp.MustCompile(`^[A-Za-z]+$`)
@@ -43,7 +44,11 @@ func (s *Set) Learn(values ...string) {
 			continue
 		}
 		s.mu.Lock()
-		s.addForms(value)
+		if isShort(value) {
+			s.short[value] = true
+		} else {
+			s.addForms(value)
+		}
 		s.mu.Unlock()
 		if strings.ContainsFunc(value, isLineEnd) {
 			s.Learn(strings.FieldsFunc(value, isLineEnd)...)
@@ -51,11 +56,14 @@ func (s *Set) Learn(values ...string) {
 	}
 }
 
+func isShort(value string) bool {
+	return len(value) < minLearned || len(value) < minWord && letters.MatchString(value) || number.MatchString(value)
+}
+
 func (s *Set) isCommon(value string) bool {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	return len(value) < minLearned || len(value) < minWord && letters.MatchString(value) ||
-		slices.Contains(commonWords, strings.ToLower(value)) || number.MatchString(value) || path.MatchString(value) ||
+	return len(value) < MinLength || slices.Contains(commonWords, strings.ToLower(value)) || path.MatchString(value) ||
 		placeholder.MatchString(value) ||
 		slices.ContainsFunc(s.names, func(name string) bool { return strings.Contains(name, value) })
 }

@@ -37,6 +37,8 @@ type Set struct {
 	matcher matcher
 	// patterns are those of the matcher.
 	patterns map[string]bool
+	// short are the secrets that Learn has left out for their length.
+	short map[string]bool
 	// names are those of Keep.
 	names []string
 	// base is the set that With was called on, or nil.
@@ -45,7 +47,7 @@ type Set struct {
 
 // New returns a set of the given values without those that are too short.
 func New(values ...string) *Set {
-	s := &Set{patterns: map[string]bool{}}
+	s := &Set{patterns: map[string]bool{}, short: map[string]bool{}}
 	for _, v := range values {
 		s.Add(v)
 	}

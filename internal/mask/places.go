@@ -32,6 +32,7 @@ var (
 	named = regexp.MustCompile(`^(?:"((?:[^"\\\n]|\\.)*)"|'((?:[^'\n]|'')*)'|\\"(.*?)\\"|` +
 		`["']?(?:(?i:bearer|basic|token|apikey) +)?([^\s&;,"']+))`)
 	cookies = regexp.MustCompile(`^["']?([^"'\r\n]+)`)
+	port    = regexp.MustCompile(`^\d{2,5}([/\s,"']|$)`)
 	// flagWithValue matches the flags that a secret follows. Others, such as --password-stdin, take no value.
 	flagWithValue = regexp.MustCompile(`(?i)(pass(word|wd|phrase)?|secret|token|key|auth|bearer|credentials?|cookie)$`)
 	// placeholder matches what stands for a value: in SQL, a shell, a template, or a text that is masked already.
@@ -119,6 +120,8 @@ func valueAfter(name, separator, rest string, prose bool) (span, bool) {
 		return span{}, false
 	case separator == ":" && prose && !isPassword: // a key of Redis, or a file with its line
 		return span{}, false
+	case separator == ":" && !isPassword && port.MatchString(rest): // a host, such as auth:9999
+		return span{}, false
 	}
 	pattern := named
 	if strings.HasSuffix(strings.ToLower(name), "cookie") {
@@ -190,7 +193,6 @@ func findInCommand(words []string) [][]span {
 			}
 			all[i] = append(all[i], span{from, to})
 		}
-		slices.SortFunc(all[i], func(a, b span) int { return a.from - b.from })
 		start += len(word) + 1
 	}
 	return all
@@ -205,7 +207,37 @@ func isToken(word string) bool {
 func (s *Set) Command(words []string) []string {
 	masked := make([]string, len(words))
 	for i, found := range findInCommand(words) {
+		text := []byte(words[i])
+		for at := range text { // a known value can be longer than its place, which ends at a comma
+			if length, _ := s.longest(text[at:]); length > 0 {
+				found = append(found, span{at, at + length})
+			}
+		}
+		slices.SortFunc(found, func(a, b span) int { return a.from - b.from })
 		masked[i] = s.Known(replace(words[i], found))
+	}
+	return masked
+}
+
+// ServiceCommand is Command for one that a Compose file has filled from its variables. It also masks the secrets that
+// are too short for Learn, where they stand as a word.
+func (s *Set) ServiceCommand(words []string) []string {
+	masked := s.Command(words)
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	if len(s.short) == 0 {
+		return masked
+	}
+	var literals []string
+	for value := range s.short {
+		literals = append(literals, regexp.QuoteMeta(string([]rune(value)))) // as a pattern reads what is not UTF-8
+	}
+	slices.SortFunc(literals, func(a, b string) int { return len(b) - len(a) }) // a value can begin with another
+	asWord := regexp.MustCompile(`(^|[^\w/-]|-p)(?:` + strings.Join(literals, "|") + `)($|[^\w-])`)
+	for i := range masked {
+		for range 2 { // a match takes the character between two secrets
+			masked[i] = asWord.ReplaceAllString(masked[i], "${1}"+Stars+"${2}")
+		}
 	}
 	return masked
 }

@@ -73,3 +73,18 @@ func FuzzText(f *testing.F) {
 		s.Text(text)
 	})
 }
+
+func TestServiceCommand_HidesWholeSecretsAndNothingElse(t *testing.T) {
+	s := New()
+	s.Keep("zammad")
+	s.Learn("ab,cd9XyZ77q", "monkey", "48151623", "zammad", "caf\xe9")
+	for script, want := range map[string]string{
+		"x --password ab,cd9XyZ77q; y":       "x --password ***; y",
+		"x -pmonkey monkey monkey 48151623":  "x -p*** *** *** ***",
+		"zammad monkey-init /var/monkey/x":   "zammad monkey-init /var/monkey/x",
+		"wait auth:9999 http://auth:80/live": "wait auth:9999 http://auth:80/live",
+		"get http://token:1234@host":         "get http://token:***", // no port
+	} {
+		require.Equal(t, []string{"sh", "-c", want}, s.ServiceCommand([]string{"sh", "-c", script}))
+	}
+}

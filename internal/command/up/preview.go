@@ -79,10 +79,10 @@ func withoutSecrets(env *v1alpha1.PawsEnvironment, hide *mask.Set) *v1alpha1.Paw
 		for j, v := range app.Env {
 			app.Env[j].Value = hide.Value(v.Name, v.Value)
 		}
-		words := hide.Command(slices.Concat(app.Command, app.Args)) // a flag of the one can have its value in the other
+		words := hide.ServiceCommand(slices.Concat(app.Command, app.Args)) // a flag and its value can be in both
 		app.Command, app.Args = words[:len(app.Command)], words[len(app.Command):]
 		if app.Container != nil && app.Container.HealthCheck != nil {
-			copy(app.Container.HealthCheck.Command, hide.Command(app.Container.HealthCheck.Command))
+			copy(app.Container.HealthCheck.Command, hide.ServiceCommand(app.Container.HealthCheck.Command))
 		}
 	}
 	for name, value := range env.Spec.Postgres.Parameters {

@@ -88,13 +88,18 @@ func namesOf(config *project.Config) []string {
 	return names
 }
 
-// learnSpec learns the secrets of the variables, which are a name and a value, in a part of pawskind.yaml's spec.
+// learnSpec learns the secrets of the variables and parameters in a part of pawskind.yaml's spec.
 func learnSpec(hide *mask.Set, part any) {
 	switch part := part.(type) {
 	case map[string]any:
 		name, _ := part["name"].(string)
 		if value, isText := part["value"].(string); isText {
 			hide.LearnVariable(name, value)
+		}
+		parameters, _ := part["parameters"].(map[string]any)
+		for name, value := range parameters {
+			text, _ := value.(string)
+			hide.LearnVariable(name, text)
 		}
 		for _, inner := range part {
 			learnSpec(hide, inner)
