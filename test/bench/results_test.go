@@ -35,6 +35,18 @@ func TestTable_HasRatiosToABareCluster(t *testing.T) {
 	require.Contains(t, r.table(), "| memory | MiB | 100.0 | 100.0 | 100.0 | 1 |  |")
 }
 
+func TestCompare_RelatesMediansOfWhatWasMeasured(t *testing.T) {
+	var r results
+	for _, seconds := range []float64{90, 10, 20} {
+		r.add("build", "s", seconds)
+	}
+	r.add("release", "s", 80)
+	r.compare("build", "release")
+	r.compare("build", "not measured")
+	r.compare("not measured", "release")
+	require.Equal(t, []figure{{"build, of release", "%", []float64{25}}}, r.Figures[2:])
+}
+
 func TestWithTable_ReplacesTheGeneratedPart(t *testing.T) {
 	updated, err := withTable("a\n"+generatedStart+"old\n"+generatedEnd+"b\n", "new\n")
 	require.NoError(t, err)
