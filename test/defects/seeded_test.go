@@ -132,6 +132,23 @@ func TestDrill_FindsAHangBehindAPoolsCheck(t *testing.T) {
 	require.Equal(t, []string{"hung no-timeout"}, findingsOf(rig.Start(t, app).Drill(t, options).Apps...))
 }
 
+// This app is mostly in a transaction, and exits if that loses its connection. After an exit, nothing would show what
+// it does with a demoted one.
+func TestDrill_FindsADemotedConnectionBehindACrash(t *testing.T) {
+	slice.Of(t, "seeded")
+	t.Parallel()
+	app, err := rig.ReadApp("long-transaction", "testdata/libraries/node-postgres")
+	require.NoError(t, err)
+	app, err = app.Patched(`- pool.on("connect", (client) => client.on("error", () => {}));
+...
++ await client.query("SELECT pg_sleep(0.6)");
+  await client.query("COMMIT");
+`)
+	require.NoError(t, err)
+	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"read-only"}, Libraries: withoutAdvice()})
+	require.Equal(t, []string{"not-recovered stays-read-only"}, findingsOf(found.Apps...))
+}
+
 // Each finding has a command that repeats it with --database. This job leads from Redis to PostgreSQL.
 func TestDrill_KeepsTheCauseWithFaultsForOneDatabase(t *testing.T) {
 	slice.Of(t, "seeded")

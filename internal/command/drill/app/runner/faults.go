@@ -60,6 +60,8 @@ func (r *Run) strike(ctx context.Context, job task, trials []*trial) error {
 		}
 	case job.Kind == plan.Silence:
 		err = r.silence(ctx, job, trials)
+	case job.Kind == plan.ReadOnly:
+		err = r.injectBetweenRounds(ctx, job, trials)
 	default:
 		err = r.inject(job)
 	}
@@ -136,6 +138,17 @@ func (r *Run) silence(ctx context.Context, job task, trials []*trial) error {
 		if !slices.ContainsFunc(trials, lacksOne) {
 			break
 		}
+	}
+	return r.inject(job)
+}
+
+// injectBetweenRounds injects a fault while no round runs. Otherwise the end of its connections could meet a write by
+// chance, and an app that exits on that would not show what it does next. Aimed faults test the writes.
+func (r *Run) injectBetweenRounds(ctx context.Context, job task, trials []*trial) error {
+	pause(trials, true)
+	defer pause(trials, false)
+	if err := r.awaitBurst(ctx, trials, growTime); err != nil {
+		return err
 	}
 	return r.inject(job)
 }
