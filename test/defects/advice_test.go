@@ -79,6 +79,12 @@ func (c cure) needsCluster() bool {
 	}, c.Cause)
 }
 
+// isBesideQueue reports whether a finding is about a command that the app itself sends, through its queue's driver.
+func (c cure) isBesideQueue(f result.Finding) bool {
+	return c.Driver != "" && c.library.Database == "redis" && f.Fault.Database == "redis" && f.Fault.Write != "" &&
+		c.library.Statements != nil && !c.library.Statements.MatchString(f.Fault.Write)
+}
+
 // findings returns those with the cause of the entry. An app and its worker can each have one.
 func (c cure) findings(t *testing.T, apps ...*result.App) (list []result.Finding) {
 	t.Helper()
@@ -86,6 +92,10 @@ func (c cure) findings(t *testing.T, apps ...*result.App) (list []result.Finding
 		for _, f := range slices.Concat(app.Findings, app.Notes) {
 			if f.Cause == c.Cause && slices.Contains([]string{f.Fault.Database, f.Queue}, c.library.Database) &&
 				(f.Repeat != "" || c.needsCluster()) {
+				if c.isBesideQueue(f) {
+					require.Equal(t, c.Driver, f.Driver)
+					continue
+				}
 				if len(c.library.Packages) > 0 {
 					require.Equal(t, c.library.Name+" "+c.Tested, f.Driver+" "+f.DriverVersion)
 				}
