@@ -56,7 +56,14 @@ func TestIdentify_TrustsTheConnectionThenTheImageThenAManifest(t *testing.T) {
 		"pg beside postgres.js": {
 			Evidence{Greetings: []string{nodePostgres}, Installed: installed("npm:pg", "npm:postgres")}, "node-postgres",
 		},
-		"a bundled app": {Evidence{Greetings: []string{nodePostgres}}, "node-postgres"},
+		"a bundled app": {Evidence{Greetings: []string{nodePostgres}, Process: "node server.js"}, "node-postgres"},
+		"libpq's greeting, and no process": {
+			Evidence{Greetings: []string{"user database application_name=hc client_encoding=UTF8"}}, "",
+		},
+		"libpq's greeting, and another language": {Evidence{Greetings: []string{nodePostgres}, Process: "php-fpm"}, ""},
+		"a greeting of its own, and no process": {
+			Evidence{Greetings: []string{"client_encoding='utf-8' user database"}}, "asyncpg",
+		},
 		"libpq with an encoding": {
 			Evidence{Greetings: []string{nodePostgres}, Installed: installed("pypi:psycopg")}, "psycopg",
 		},

@@ -87,7 +87,7 @@ func Identify(libraries []Library, e Evidence) (c Client) {
 		// A driver that has a greeting is seldom behind another one, but old versions and old clients of Redis are.
 		func(u Used) bool { return isPresent(u) && (u.Greeting == nil || len(e.Greetings) == 0) },
 		isPresent,
-		greets,
+		func(u Used) bool { return greets(u) && (!u.GreetsLikeLibpq || ecosystemOf(e.Process) != "") },
 	} {
 		if fitting := where(drivers, fits); len(fitting) > 0 {
 			if len(fitting) > 1 {
@@ -124,14 +124,20 @@ var runtimes = map[string]*regexp.Regexp{
 	"maven": regexp.MustCompile(`^\S*\bjava\b`),
 }
 
-// runs reports whether a process can have a library.
-func runs(process string, l Library) bool {
+// ecosystemOf returns that of a process, or nothing if its command line shows none.
+func ecosystemOf(process string) string {
 	for ecosystem, command := range runtimes {
 		if command.MatchString(process) {
-			return strings.HasPrefix(l.Packages[0], ecosystem+":")
+			return ecosystem
 		}
 	}
-	return true
+	return ""
+}
+
+// runs reports whether a process can have a library.
+func runs(process string, l Library) bool {
+	ecosystem := ecosystemOf(process)
+	return ecosystem == "" || strings.HasPrefix(l.Packages[0], ecosystem+":")
 }
 
 func has(packages map[string]string, name string) bool {

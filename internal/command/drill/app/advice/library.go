@@ -27,6 +27,8 @@ type Library struct {
 	Over []string `json:"over"`
 	// Greeting matches tap.Connection.Greeting if the driver has one of its own.
 	Greeting *regexp.Regexp `json:"greeting"`
+	// GreetsLikeLibpq says that apps in other languages can have this greeting, too. Alone, it proves nothing.
+	GreetsLikeLibpq bool `json:"greetsLikeLibpq"`
 	// Statements matches one that an app sends if it really uses the library.
 	Statements *regexp.Regexp `json:"statements"`
 	// ReadsHostsOnce is set for a driver with the resolver of Netty.

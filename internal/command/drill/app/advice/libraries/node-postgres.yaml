@@ -2,6 +2,7 @@ name: node-postgres
 database: postgres
 packages: [npm:pg]
 greeting: '^user database (\S+ )*client_encoding=UTF8$'
+greetsLikeLibpq: true
 advice:
   - cause: no-timeout
     versions: ">=8.3"
