@@ -1151,12 +1151,10 @@ spec:
                         'archive_cleanup_command', 'restore_command', 'recovery_end_command',
                         'ssl_passphrase_command', 'session_preload_libraries', 'local_preload_libraries',
                         'dynamic_library_path', 'extension_control_path', 'jit_provider']))
-                    - message: shared_preload_libraries must be pg_stat_statements,
-                        auto_explain, or both with a comma
-                      rule: '!(''shared_preload_libraries'' in self) || self[''shared_preload_libraries'']
-                        in ['''', ''pg_stat_statements'', ''auto_explain'', ''pg_stat_statements,auto_explain'',
-                        ''pg_stat_statements, auto_explain'', ''auto_explain,pg_stat_statements'',
-                        ''auto_explain, pg_stat_statements'']'
+                    - message: shared_preload_libraries has names of the image's libraries,
+                        and no paths
+                      rule: '!(''shared_preload_libraries'' in self) || self[''shared_preload_libraries''].matches(''^[A-Za-z0-9_.,
+                        -]*$'')'
                     - message: 'synchronous_commit must be on, remote_write or remote_apply:
                         with less, acknowledged writes can be lost; synchronousMode
                         turns synchronous replication off'
@@ -1379,7 +1377,9 @@ spec:
                     default: "17"
                     description: Version is the PostgreSQL major version.
                     enum:
+                    - "14"
                     - "15"
+                    - "16"
                     - "17"
                     - "18"
                     type: string
@@ -2310,6 +2310,10 @@ spec:
                       description: 'Role is the member''s role: leader, follower,
                         learner, replica, master, sentinel, app.'
                       type: string
+                    version:
+                      description: Version is the product and the version that a server
+                        of PostgreSQL or Redis reports, such as "Valkey 8.1.1".
+                      type: string
                   required:
                   - component
                   - health
@@ -2806,8 +2810,12 @@ spec:
           value: pawskind.invalid/etcd:latest
         - name: RELATED_IMAGE_KEEPER
           value: pawskind.invalid/manager:latest
+        - name: RELATED_IMAGE_POSTGRES_14
+          value: pawskind.invalid/patroni-14:latest
         - name: RELATED_IMAGE_POSTGRES_15
           value: pawskind.invalid/patroni-15:latest
+        - name: RELATED_IMAGE_POSTGRES_16
+          value: pawskind.invalid/patroni-16:latest
         - name: RELATED_IMAGE_POSTGRES_17
           value: pawskind.invalid/patroni-17:latest
         - name: RELATED_IMAGE_POSTGRES_18

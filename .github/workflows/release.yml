@@ -41,7 +41,7 @@ jobs:
         run: |
           make build
           bin/pawskind images build
-          bin/pawskind images build logs patroni-15 patroni-18 traces metrics
+          bin/pawskind images build logs patroni patroni-14 patroni-15 patroni-16 patroni-18 traces metrics
           mkdir -p dist
           bin/pawskind images push "$REGISTRY" -o json > images/published.json
           cp images/published.json 'dist/images-${{ matrix.arch }}.json'

@@ -212,6 +212,9 @@ type MemberStatus struct {
 	// Role is the member's role: leader, follower, learner, replica, master, sentinel, app.
 	// +optional
 	Role string `json:"role,omitempty"`
+	// Version is the product and the version that a server of PostgreSQL or Redis reports, such as "Valkey 8.1.1".
+	// +optional
+	Version string `json:"version,omitempty"`
 	// Health is the verdict.
 	Health Health `json:"health"`
 	// Lag is the replication lag as a range: "<1s", "<5s" or ">=5s". pawskind health has the exact value.

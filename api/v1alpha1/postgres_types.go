@@ -22,7 +22,7 @@ const (
 type PostgresSpec struct {
 	// Version is the PostgreSQL major version.
 	// +kubebuilder:default="17"
-	// +kubebuilder:validation:Enum="15";"17";"18"
+	// +kubebuilder:validation:Enum="14";"15";"16";"17";"18"
 	// +optional
 	Version string `json:"version,omitempty"`
 
@@ -55,7 +55,7 @@ type PostgresSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^[a-z_][a-z0-9_.]*$'))",message="a parameter's name has lower-case letters, digits, _ and . only"
 	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('ssl') && !k.startsWith('unix_socket_') && !(k in ['password_encryption', 'hba_file', 'ident_file', 'config_file', 'data_directory', 'external_pid_file', 'listen_addresses', 'port', 'primary_conninfo', 'primary_slot_name', 'synchronous_standby_names', 'fsync', 'full_page_writes']))",message="encryption, addresses, file places and replication belong to pawskind: ssl*, unix_socket_*, password_encryption, hba_file, ident_file, config_file, data_directory, external_pid_file, listen_addresses, port, primary_conninfo, primary_slot_name, synchronous_standby_names, fsync and full_page_writes cannot be set"
 	// +kubebuilder:validation:XValidation:rule="self.all(k, !(k in ['archive_command', 'archive_library', 'archive_cleanup_command', 'restore_command', 'recovery_end_command', 'ssl_passphrase_command', 'session_preload_libraries', 'local_preload_libraries', 'dynamic_library_path', 'extension_control_path', 'jit_provider']))",message="parameters that run a command or load a library cannot be set: archive_command, archive_library, archive_cleanup_command, restore_command, recovery_end_command, session_preload_libraries, local_preload_libraries, dynamic_library_path, extension_control_path and jit_provider"
-	// +kubebuilder:validation:XValidation:rule="!('shared_preload_libraries' in self) || self['shared_preload_libraries'] in ['', 'pg_stat_statements', 'auto_explain', 'pg_stat_statements,auto_explain', 'pg_stat_statements, auto_explain', 'auto_explain,pg_stat_statements', 'auto_explain, pg_stat_statements']",message="shared_preload_libraries must be pg_stat_statements, auto_explain, or both with a comma"
+	// +kubebuilder:validation:XValidation:rule="!('shared_preload_libraries' in self) || self['shared_preload_libraries'].matches('^[A-Za-z0-9_., -]*$')",message="shared_preload_libraries has names of the image's libraries, and no paths"
 	// +kubebuilder:validation:XValidation:rule="!('synchronous_commit' in self) || self['synchronous_commit'] in ['on', 'remote_write', 'remote_apply']",message="synchronous_commit must be on, remote_write or remote_apply: with less, acknowledged writes can be lost; synchronousMode turns synchronous replication off"
 	// +kubebuilder:validation:XValidation:rule="!('io_method' in self) || self['io_method'] in ['worker', 'sync']",message="io_method must be worker or sync: container runtimes block io_uring"
 	// +kubebuilder:validation:XValidation:rule="[['max_connections', '25'], ['max_wal_senders', '3'], ['max_locks_per_transaction', '32'], ['max_replication_slots', '4'], ['max_worker_processes', '2']].all(p, !(p[0] in self) || !self[p[0]].matches('^[0-9]{1,9}$') || int(self[p[0]]) >= int(p[1]))",message="Patroni ignores values below these: max_connections 25, max_wal_senders 3, max_locks_per_transaction 32, max_replication_slots 4, max_worker_processes 2"

@@ -14,7 +14,9 @@ imagePullSecrets: []
 # The images of the environments' members, by tag or by digest.
 relatedImages:
   etcd: pawskind.invalid/etcd:latest
+  postgres14: pawskind.invalid/patroni-14:latest
   postgres15: pawskind.invalid/patroni-15:latest
+  postgres16: pawskind.invalid/patroni-16:latest
   postgres17: pawskind.invalid/patroni-17:latest
   postgres18: pawskind.invalid/patroni-18:latest
   redis: pawskind.invalid/redis:latest

@@ -130,7 +130,9 @@ func images() controllers.Images {
 		Redis:  os.Getenv("RELATED_IMAGE_REDIS"),
 		Keeper: os.Getenv("RELATED_IMAGE_KEEPER"),
 		Postgres: map[string]string{
+			"14": os.Getenv("RELATED_IMAGE_POSTGRES_14"),
 			"15": os.Getenv("RELATED_IMAGE_POSTGRES_15"),
+			"16": os.Getenv("RELATED_IMAGE_POSTGRES_16"),
 			"17": os.Getenv("RELATED_IMAGE_POSTGRES_17"),
 			"18": os.Getenv("RELATED_IMAGE_POSTGRES_18"),
 		},

@@ -14,8 +14,10 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/internal/member/etcdpod"
+	"github.com/paws360/pawskind/internal/member/inpod"
 	"github.com/paws360/pawskind/internal/member/patronipod"
 	"github.com/paws360/pawskind/internal/member/redispod"
+	"github.com/paws360/pawskind/internal/member/serverimage"
 )
 
 func main() {
@@ -41,8 +43,15 @@ func run(ctx context.Context, arguments []string) (status int, err error) {
 	if len(arguments) < 2 {
 		return 0, errors.New("usage: member SYSTEM COMMAND")
 	}
-	if arguments[0] == "install" {
+	switch arguments[0] {
+	case "install":
 		return 0, install(arguments[1])
+	case "examine":
+		return 0, serverimage.Examine(ctx, arguments[1], arguments[len(arguments)-1])
+	case "adapt":
+		return 0, serverimage.Adapt(arguments[1])
+	case "connect":
+		return 0, inpod.Connect(ctx, arguments[1], os.Stdin, os.Stdout)
 	}
 	command, rest := arguments[0]+" "+arguments[1], arguments[2:]
 	switch command {

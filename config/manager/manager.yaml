@@ -66,8 +66,12 @@ spec:
               value: pawskind.invalid/etcd:latest
             - name: RELATED_IMAGE_KEEPER
               value: pawskind.invalid/manager:latest
+            - name: RELATED_IMAGE_POSTGRES_14
+              value: pawskind.invalid/patroni-14:latest
             - name: RELATED_IMAGE_POSTGRES_15
               value: pawskind.invalid/patroni-15:latest
+            - name: RELATED_IMAGE_POSTGRES_16
+              value: pawskind.invalid/patroni-16:latest
             - name: RELATED_IMAGE_POSTGRES_17
               value: pawskind.invalid/patroni-17:latest
             - name: RELATED_IMAGE_POSTGRES_18

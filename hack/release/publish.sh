@@ -8,7 +8,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 readonly registry=$1 out=$2 version=${VERSION:?}
 readonly number=${version#v}
-readonly names="etcd patroni-15 patroni-17 patroni-18 redis manager toolbox logs traces metrics"
+readonly names="etcd patroni patroni-14 patroni-15 patroni-16 patroni-17 patroni-18 redis manager toolbox logs traces metrics"
 
 tool() { go tool -modfile=hack/release/go.mod "$@"; }
 

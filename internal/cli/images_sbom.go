@@ -56,6 +56,7 @@ var kinds = [][2]string{
 	{sbom.NPM, "npm"},
 	{sbom.Maven, "Maven"},
 	{sbom.PyPI, "PyPI"},
+	{sbom.Conda, "conda"},
 	{sbom.Unknown, "Other"},
 }
 

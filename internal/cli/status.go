@@ -56,7 +56,7 @@ func (ui *UI) printStatus(out io.Writer, r status.Status, namespace string) {
 	say("\nMembers")
 	table = nil
 	for _, m := range r.Members {
-		table = append(table, []string{ui.mark(m.Health), m.Name, m.Role, m.Lag, m.Message})
+		table = append(table, []string{ui.mark(m.Health), m.Name, m.Role, m.Version, m.Lag, m.Message})
 	}
 	rows(out, "  ", table)
 	say("\nAddresses")

@@ -14,31 +14,44 @@ func (r *root) upgrade() *cobra.Command {
 	c := &cobra.Command{
 		Use: "upgrade", Args: arguments(cobra.NoArgs), Short: "Upgrade a database to a newer version",
 	}
-	var rehearse bool
+	var options upgrade.Options
 	postgres := &cobra.Command{
 		Use: "postgres [VERSION]", Args: arguments(cobra.MaximumNArgs(1)),
 		Short: "Run a newer version of PostgreSQL with the same data",
-		Long: `Without a version, or with the present major one, it builds the image of PostgreSQL with the newest
-packages and restarts the members with it, one at a time, the leader last.
+		Long: `Without a version, or with the present major one, it pulls or builds the image of PostgreSQL again
+and restarts the members with it, one at a time, the leader last.
 
 Another major version first reads a copy of the data, while the stack runs on. Then the stack starts
-again with that version and all data. If anything fails, the old version continues.`,
+again with that version and all data. If anything fails, the old version continues. --image does the
+same for the image in the Compose file, if the data was created with another one.`,
 		Example: `  pawskind upgrade postgres
   pawskind upgrade postgres 18 --rehearse
-  pawskind upgrade postgres 18`,
+  pawskind upgrade postgres 18
+  pawskind upgrade postgres --image`,
 		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
-			return app.UpgradePostgres(c.Context(), append(args, "")[0], rehearse)
+			options.Version = append(args, "")[0]
+			return app.UpgradePostgres(c.Context(), options)
 		}),
 	}
-	postgres.Flags().BoolVar(&rehearse, "rehearse", false, "only try another major version on a copy of the data")
-	c.AddCommand(postgres)
+	postgres.Flags().BoolVar(&options.Rehearse, "rehearse", false,
+		"only try another major version or image on a copy of the data")
+	postgres.Flags().BoolVar(&options.Image, "image", false, "move the data to the image in the Compose file")
+	c.AddCommand(postgres, &cobra.Command{
+		Use: "redis", Args: arguments(cobra.NoArgs), Short: "Run the Redis or Valkey that the Compose file names now",
+		Long: `It saves a snapshot, and starts the stack again with that server. The keys stay if the server is the
+same product in a newer version, or Valkey after Redis 7.2 or older. Otherwise it starts empty; the
+command says so, and asks first.`,
+		Example: "  pawskind upgrade redis",
+		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
+			return upgrade.Redis(c.Context(), app.Workspace, app.UI)
+		}),
+	})
 	return c
 }
 
-// UpgradePostgres runs the newest minor version of PostgreSQL, or takes the data to another major version. With
-// rehearse, it only tries the latter.
-func (a *App) UpgradePostgres(ctx context.Context, wanted string, rehearse bool) error {
-	result, err := upgrade.Run(ctx, a.Workspace, a.UI, upgrade.Options{Version: wanted, Rehearse: rehearse})
+// UpgradePostgres runs the newest minor version of PostgreSQL, or takes the data to another server.
+func (a *App) UpgradePostgres(ctx context.Context, options upgrade.Options) error {
+	result, err := upgrade.Run(ctx, a.Workspace, a.UI, options)
 	if err != nil || result == nil { // another major version has shown its result
 		return err
 	}

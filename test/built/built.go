@@ -20,16 +20,21 @@ var building sync.Mutex
 // Image returns the engine and the reference of an image of the catalogue. It builds a missing image.
 func Image(t testing.TB, name string) (*engine.Engine, string) {
 	t.Helper()
+	builder := newBuilder(t)
+	building.Lock()
+	defer building.Unlock()
+	refs, err := builder.Ensure(t.Context(), []string{name}, false)
+	require.NoError(t, err, "the images need the programs of make build")
+	return builder.Engine, refs[name]
+}
+
+func newBuilder(t testing.TB) *images.Builder {
+	t.Helper()
 	e, err := engine.Detect(t.Context(), os.Getenv("PAWSKIND_PROVIDER"))
 	if err != nil {
 		need.Missing(t, "there is no container engine")
 	}
 	root, _, err := slice.Locate()
 	require.NoError(t, err)
-	building.Lock()
-	defer building.Unlock()
-	builder := images.Builder{Engine: e, Root: root, Progress: progress.New(t.Output(), progress.Style{Quiet: true})}
-	refs, err := builder.Ensure(t.Context(), []string{name}, false)
-	require.NoError(t, err, "the images need the programs of make build")
-	return e, refs[name]
+	return &images.Builder{Engine: e, Root: root, Progress: progress.New(t.Output(), progress.Style{Quiet: true})}
 }

@@ -20,6 +20,7 @@ import (
 // release is pinned, and `pawskind images sbom` lists the installed versions.
 var suites = []string{
 	"debian:trixie-slim", "debian:bookworm-slim", "debian:forky-slim", "debian:${SUITE}-slim", "scratch",
+	"${SERVER}", "${PATRONI}", // pawskind passes images that are named by their content
 }
 
 // builderImages start the names of images that pawskind builds from internal/host/noregistry/bases, or replaces by one

@@ -56,8 +56,12 @@ spec:
               value: {{ .Values.relatedImages.etcd | quote }}
             - name: RELATED_IMAGE_KEEPER
               value: {{ include "pawskind.image" . | quote }}
+            - name: RELATED_IMAGE_POSTGRES_14
+              value: {{ .Values.relatedImages.postgres14 | quote }}
             - name: RELATED_IMAGE_POSTGRES_15
               value: {{ .Values.relatedImages.postgres15 | quote }}
+            - name: RELATED_IMAGE_POSTGRES_16
+              value: {{ .Values.relatedImages.postgres16 | quote }}
             - name: RELATED_IMAGE_POSTGRES_17
               value: {{ .Values.relatedImages.postgres17 | quote }}
             - name: RELATED_IMAGE_POSTGRES_18

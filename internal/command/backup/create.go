@@ -135,7 +135,7 @@ func (k Keeper) dumpEtcd(ctx context.Context, data string, draft *backupformat.D
 
 func (k Keeper) dumpRedis(ctx context.Context, data string, draft *backupformat.Draft) error {
 	k.Progress.Show(70, "Writing %s", backupformat.RedisFile)
-	image, err := k.image(ctx, images.Redis)
+	image, err := k.redisImage(ctx)
 	if err != nil {
 		return err
 	}

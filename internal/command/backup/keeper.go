@@ -2,7 +2,6 @@
 package backup
 
 import (
-	"cmp"
 	"context"
 	"io/fs"
 	"os"
@@ -11,8 +10,10 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/scratch"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/datadir"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/servers"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -24,8 +25,8 @@ import (
 type Keeper struct {
 	*workspace.Workspace
 	Progress *progress.Progress
-	// verifyVersion is the major version of PostgreSQL that reads a backup for a test, if it is not the environment's.
-	verifyVersion string
+	// verifier is the PostgreSQL that reads a backup for a test, if it is not the environment's.
+	verifier *render.Server
 }
 
 // Store returns the store of the project's backups.
@@ -55,8 +56,8 @@ func (k Keeper) own(list []backupformat.Manifest) []backupformat.Manifest {
 	})
 }
 
-// image returns the image with a database's server that pawskind up runs. Another one of this name can be of another
-// checkout, and lack what the data needs.
+// image returns one of pawskind's images. Another one of this name can be of another checkout, and lack what the data
+// needs.
 func (k Keeper) image(ctx context.Context, name string) (scratch.Image, error) {
 	e, err := k.Engine(ctx)
 	if err != nil {
@@ -73,25 +74,51 @@ func (k Keeper) image(ctx context.Context, name string) (scratch.Image, error) {
 	return scratch.Image{Engine: e, Ref: refs[name], Project: k.Config.Local()}, nil
 }
 
-// postgresImage returns the image with the environment's version of PostgreSQL.
+// postgresImage returns the image with the environment's PostgreSQL.
 func (k Keeper) postgresImage(ctx context.Context) (scratch.Image, error) {
 	env, err := k.Desired()
 	if err != nil {
 		return scratch.Image{}, err
 	}
-	return k.image(ctx, render.PostgresImage(env))
+	plan, _ := render.PlanServers(k.Config, env, k.Config.ClusterData())
+	return k.serverImage(ctx, plan)
 }
 
-// newPostgres starts an empty server like the environment's, or of the version that is rehearsed.
+// redisImage returns the image with the environment's Redis.
+func (k Keeper) redisImage(ctx context.Context) (scratch.Image, error) {
+	env, err := k.Desired()
+	if err != nil {
+		return scratch.Image{}, err
+	}
+	_, plan := render.PlanServers(k.Config, env, k.Config.ClusterData())
+	return k.serverImage(ctx, plan)
+}
+
+// serverImage returns the image of the server that has run the data. It builds nothing of the project.
+func (k Keeper) serverImage(ctx context.Context, plan render.ServerPlan) (scratch.Image, error) {
+	e, err := k.Engine(ctx)
+	if err != nil {
+		return scratch.Image{}, err
+	}
+	if k.Config.Source == "" {
+		return scratch.Image{}, k.Config.NoSource()
+	}
+	server, err := servers.Ensure(ctx, servers.NewBuilder(k.Config, e, k.Progress, consent.Grant{}), plan.OnlySaved())
+	return scratch.Image{Engine: e, Ref: server.Ref, Project: k.Config.Local(), Extensions: plan.Settings}, err
+}
+
+// newPostgres starts an empty server like the environment's, or the one that is rehearsed.
 func (k Keeper) newPostgres(ctx context.Context) (*scratch.Postgres, error) {
 	env, err := k.Desired()
 	if err != nil {
 		return nil, err
 	}
-	env.Spec.Postgres.Version = cmp.Or(k.verifyVersion, env.Spec.Postgres.Version)
-	image, err := k.image(ctx, render.PostgresImage(env))
+	image, err := k.postgresImage(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if k.verifier != nil {
+		image.Ref = k.verifier.Ref
 	}
 	return scratch.NewPostgres(ctx, image, patroni.Locale(env.Spec.Postgres))
 }

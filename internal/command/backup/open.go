@@ -94,7 +94,7 @@ func importProblem(err error) error {
 	p := problem.New(problem.RestoreFailed, "nothing was restored").Because(err)
 	if match := missingExtension.FindStringSubmatch(err.Error()); match != nil {
 		return p.Do("Leave it out, with pg_dump 17 or newer: --exclude-extension=%s. "+
-			"Or run the database from its own image: databases: {SERVICE: image} in pawskind.yaml", match[1])
+			"Or name an image that has it in the Compose file, and run pawskind upgrade postgres --image", match[1])
 	}
 	return p
 }

@@ -187,6 +187,9 @@ func (p *postgres) fill(ctx context.Context, b backupformat.Draft, d backupforma
 		saved = saved.Loose()
 	}
 	creation := slices.Concat([]string{create}, inherited, properties)
+	if saved.HasExtension("pg_cron") {
+		creation = append(creation, createCron(fresh))
+	}
 	if _, err := p.SQL(context.WithoutCancel(ctx), "postgres", creation...); err != nil {
 		return false, err
 	}
@@ -202,6 +205,13 @@ func (p *postgres) fill(ctx context.Context, b backupformat.Draft, d backupforma
 		saved = saved.Inside()
 	}
 	return true, p.compare(ctx, fresh, saved, d.Contents, reading)
+}
+
+// createCron returns the script that creates pg_cron in a database under its working name. pg_cron accepts only the
+// database of cron.database_name, and that of its own tests.
+func createCron(database string) string {
+	return "ALTER DATABASE " + quote(database) + " RENAME TO contrib_regression;\n\\connect contrib_regression\n" +
+		"CREATE EXTENSION pg_cron;\n\\connect postgres\nALTER DATABASE contrib_regression RENAME TO " + quote(database)
 }
 
 // compare returns an error if a database differs from what was saved.

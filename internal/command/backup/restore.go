@@ -10,7 +10,6 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/backup/backupformat"
 	"github.com/paws360/pawskind/internal/command/backup/pgtools"
-	"github.com/paws360/pawskind/internal/command/backup/scratch"
 	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/snapshotstore"
@@ -137,13 +136,10 @@ func (k Keeper) prepare(ctx context.Context, t target, b backupformat.Draft) (ch
 	}
 	if b.Redis != nil {
 		k.Progress.Show(70, "Reading %s", backupformat.RedisFile)
-		err = k.withRedis(ctx, b.Folder, func(server *scratch.Redis) error {
-			client := server.Client()
-			defer func() { _ = client.Close() }()
-			data, err := backupformat.ReadRedis(ctx, client)
+		var data *backupformat.RedisData
+		if data, err = k.readRedis(ctx, b.Folder); err == nil {
 			changes = append(changes, changeRedis(t.redis, data))
-			return err
-		})
+		}
 	}
 	return append(changes, last...), err
 }

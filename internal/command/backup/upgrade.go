@@ -3,7 +3,6 @@ package backup
 import (
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"strings"
 
@@ -21,8 +20,8 @@ const rehearsal = ".rehearsal"
 
 // Rehearse makes a backup of the running databases and restores it into a server of another major version of
 // PostgreSQL. It returns how many rows that server has read.
-func (k Keeper) Rehearse(ctx context.Context, copier snapshotstore.Copier, version string) (rows int64, err error) {
-	k.verifyVersion = version
+func (k Keeper) Rehearse(ctx context.Context, copier snapshotstore.Copier, next render.Server) (rows int64, err error) {
+	k.verifier = &next
 	m, _, err := k.save(ctx, copier, Order{Name: rehearsal, Verify: true})
 	if err == nil && len(m.Closed) > 0 {
 		err = problem.New(problem.BackupDiffers, "these databases allow no connections, so they would be lost: %s",
@@ -31,9 +30,20 @@ func (k Keeper) Rehearse(ctx context.Context, copier snapshotstore.Copier, versi
 	return m.Rows(), errors.Join(err, confined.RemoveAll(k.Store().Path(rehearsal)))
 }
 
-// Leave prepares a start with another major version of PostgreSQL. It stops the cluster, saves all data as a backup and
-// a snapshot of this name, and deletes the cluster with the data of PostgreSQL and etcd. All other data stays.
-func (k Keeper) Leave(ctx context.Context, name, from, version string) error {
+// Change is a change of a database's server.
+type Change struct {
+	// Name is that of the backup and the snapshot with the data from before.
+	Name string
+	// Next has the new server. Deleted are patterns for the volumes whose data it cannot read.
+	Next    render.Servers
+	Deleted []string
+	// Unfinished is what stops other commands until the data is back. It is nil if none has to come back.
+	Unfinished *project.Unfinished
+}
+
+// Leave prepares a start with another server. It stops the cluster, saves all data as a backup and a snapshot, and
+// deletes the cluster with the data that the new server cannot read. All other data stays.
+func (k Keeper) Leave(ctx context.Context, change Change) error {
 	c, nodes, err := k.OwnCluster(ctx)
 	if err != nil {
 		return err
@@ -46,29 +56,26 @@ func (k Keeper) Leave(ctx context.Context, name, from, version string) error {
 	if err != nil {
 		return err
 	}
-	if _, _, err := k.save(ctx, copier, Order{Name: name, Snapshot: true}); err != nil {
+	if _, _, err := k.save(ctx, copier, Order{Name: change.Name, Snapshot: true}); err != nil {
 		return err
 	}
-	if err := k.Config.Begin(project.Unfinished{
-		Operation: project.Upgrade,
-		What:      "the upgrade to PostgreSQL " + version + " has not ended, so its data can be missing",
-		Remedy: fmt.Sprintf("Set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
-			from, project.File, name),
-	}); err != nil {
-		return err
+	if change.Unfinished != nil {
+		if err := k.Config.Begin(*change.Unfinished); err != nil {
+			return err
+		}
 	}
 	if err := c.Delete(ctx); err != nil {
 		return err
 	}
 	folder := filepath.Join(k.Config.ClusterData(), k.Config.Namespace)
-	for _, pattern := range []string{"data-patroni-*", "data-etcd-*"} {
+	for _, pattern := range change.Deleted {
 		found, listing := copier.Data.Glob(ctx, folder, pattern)
 		err = errors.Join(err, listing)
 		for _, name := range found {
 			err = errors.Join(err, copier.Data.Delete(ctx, filepath.Join(folder, name)))
 		}
 	}
-	return errors.Join(err, render.SetPostgres(k.Config.ClusterData(), k.Config.Namespace, version))
+	return errors.Join(err, render.SetServers(k.Config.ClusterData(), k.Config.Namespace, change.Next))
 }
 
 // Arrive restores what Leave has deleted.

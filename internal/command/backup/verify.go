@@ -79,12 +79,18 @@ func (k Keeper) restoredRedis(ctx context.Context, b backupformat.Draft) (count 
 
 // withRedis calls do with a server that has the data of a backup.
 func (k Keeper) withRedis(ctx context.Context, folder string, do func(*scratch.Redis) error) error {
-	image, err := k.image(ctx, images.Redis)
+	image, err := k.redisImage(ctx)
 	if err != nil {
 		return err
 	}
+	return loadRedis(ctx, image, folder, do)
+}
+
+func loadRedis(
+	ctx context.Context, image scratch.Image, folder string, do func(*scratch.Redis) error, options ...string,
+) error {
 	return withFile(folder, backupformat.RedisFile, func(dump io.Reader) error {
-		server, err := scratch.NewRedis(ctx, image, dump)
+		server, err := scratch.NewRedis(ctx, image, dump, options...)
 		if err != nil {
 			return err
 		}

@@ -23,6 +23,7 @@ func (k Keeper) fits(ctx context.Context, nodes []cluster.Node, env *v1alpha1.Pa
 	present := k.Config.ClusterData()
 	if cluster.StateOf(nodes) != cluster.Running ||
 		render.CheckShape(present, env) != nil || render.CheckShape(data, env) != nil ||
+		!render.SameServers(present, data, env.Namespace) ||
 		!secrets.Equal(k.Config.SecretsFile(), filepath.Join(data, snapshotstore.SecretsFile)) {
 		return false
 	}

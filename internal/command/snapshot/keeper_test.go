@@ -120,7 +120,7 @@ func TestCheckRestore_RefusesDataOfAnotherVersion(t *testing.T) {
 	env := render.Default()
 	env.Namespace, env.Spec.Postgres.Version = "shop", "15"
 	require.NoError(t, os.MkdirAll(filepath.Join(k.Store().Data("saved"), "shop"), 0o755))
-	require.NoError(t, render.SaveShape(k.Store().Data("saved"), env))
+	require.NoError(t, render.SaveShape(k.Store().Data("saved"), env, render.Servers{}))
 	require.NoError(t, k.CheckRestore(snapshotstore.Snapshot{Name: "saved"}, env))
 	env.Spec.Postgres.Version = "17"
 	require.ErrorContains(t, k.CheckRestore(snapshotstore.Snapshot{Name: "saved"}, env), "15")

@@ -10,7 +10,7 @@ import (
 
 // findScripts finds the project's init scripts if they have to run. It names those that are newer than the data.
 func (s *Start) findScripts(context.Context) error {
-	scripts := initdb.New(s.Config, s.engine)
+	scripts := initdb.New(s.Config, s.engine, s.servers.Postgres.Facts.Scripts)
 	if scripts == nil {
 		return nil
 	}

@@ -14,7 +14,7 @@ func (s *Start) applyEnvironment(ctx context.Context) error {
 	if err := s.apply(ctx, s.env); err != nil {
 		return err
 	}
-	if err := render.SaveShape(s.Config.ClusterData(), s.env); err != nil {
+	if err := render.SaveShape(s.Config.ClusterData(), s.env, s.servers); err != nil {
 		return err
 	}
 	comparison.UpdateTarget(ctx, s.Workspace, s.client, s.env)

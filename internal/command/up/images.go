@@ -8,7 +8,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/appimages"
-	"github.com/paws360/pawskind/internal/host/render"
+	"github.com/paws360/pawskind/internal/host/images/servers"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
@@ -18,15 +18,15 @@ func (s *Start) ensureImages(ctx context.Context) error {
 	if s.Config.Source == "" {
 		return s.Config.NoSource()
 	}
-	refs, err := s.builder().Ensure(ctx, append(render.ImageNames(s.env), images.Toolbox), false)
-	if err != nil && ctx.Err() == nil && render.UseDefaultPostgres(s.Config, s.env) {
-		s.Note("PostgreSQL %s cannot be provided, so %s runs: %s", s.Config.Stack.Postgres.Version,
-			s.env.Spec.Postgres.Version, images.Reason(err))
-		refs, err = s.builder().Ensure(ctx, append(render.ImageNames(s.env), images.Toolbox), false)
-	}
+	refs, err := s.builder().Ensure(ctx, []string{images.Etcd, images.Manager, images.Toolbox}, false)
 	if err != nil {
 		return problem.New(problem.ImageUnavailable, "cannot pull or build an image").Because(err)
 	}
+	s.servers, err = servers.EnsureAll(ctx, servers.NewBuilder(s.Config, s.engine, s.Progress, s.grant), s.Config, s.env)
+	if err != nil {
+		return err
+	}
+	maps.Copy(refs, s.servers.Refs())
 	s.refs, s.toolbox = refs, refs[images.Toolbox]
 	delete(s.refs, images.Toolbox)
 	apps := appimages.Builder{Config: s.Config, Engine: s.engine, Progress: s.Progress, Grant: s.grant}

@@ -1,6 +1,7 @@
 package up
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -37,8 +38,11 @@ type Preview struct {
 
 // NewPreview returns what a start would run. It needs neither a cluster nor a container engine, and writes nothing.
 // What the images of apps decide is not known yet.
-func NewPreview(w *workspace.Workspace) (*Preview, error) {
+func NewPreview(ctx context.Context, w *workspace.Workspace) (*Preview, error) {
 	env, err := w.Desired()
+	if err == nil {
+		err = render.Validate(ctx, env)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +54,7 @@ func NewPreview(w *workspace.Workspace) (*Preview, error) {
 	}
 	p := &Preview{Variables: map[string][]string{}, Notes: stack.Notes, Addresses: w.Addresses(env), YAML: text}
 	p.Notes = append(consent.NotRead(w.Config.Refused), p.Notes...)
-	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(stack, shown)
+	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(w.Config, shown)
 	if stack.Postgres != nil {
 		for _, script := range stack.Postgres.InitScripts {
 			p.InitScripts = append(p.InitScripts, project.Relative(script))

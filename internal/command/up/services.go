@@ -10,6 +10,7 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 )
 
 // Service is an app or a database in the words of a Compose file.
@@ -26,7 +27,9 @@ func (s *Service) add(key string, values ...string) {
 }
 
 // servicesOf describes what would run. The commands are those of the environment, which have no secrets.
-func servicesOf(stack project.Stack, env *v1alpha1.PawsEnvironment) (list []Service) {
+func servicesOf(c *project.Config, env *v1alpha1.PawsEnvironment) (list []Service) {
+	stack := c.Stack
+	postgres, redis := render.PlanServers(c, env, c.ClusterData())
 	for _, app := range stack.Apps {
 		if i := slices.IndexFunc(env.Spec.Apps, func(s v1alpha1.AppSpec) bool { return s.Name == app.Name }); i >= 0 {
 			list = append(list, serviceOf(app, env.Spec.Apps[i]))
@@ -34,7 +37,8 @@ func servicesOf(stack project.Stack, env *v1alpha1.PawsEnvironment) (list []Serv
 	}
 	if db := stack.Postgres; db != nil {
 		s := Service{Name: cmp.Or(db.Service, "postgres")}
-		s.add("image", "PostgreSQL "+cmp.Or(env.Spec.Postgres.Version, "17")+", highly available")
+		s.add("image", postgres.Title()+", highly available")
+		s.add("from", postgres.Source())
 		s.add("hosts", db.Aliases...)
 		s.add("user", db.User)
 		s.add("database", db.Name)
@@ -48,7 +52,11 @@ func servicesOf(stack project.Stack, env *v1alpha1.PawsEnvironment) (list []Serv
 	}
 	if db := stack.Redis; db != nil {
 		s := Service{Name: cmp.Or(db.Service, "redis")}
-		s.add("image", "Redis, highly available")
+		s.add("image", redis.Title()+", highly available")
+		s.add("from", redis.Source())
+		for _, module := range db.Server.Modules {
+			s.add("module", module[0])
+		}
 		s.add("hosts", db.Aliases...)
 		for _, name := range slices.Sorted(maps.Keys(db.Parameters)) {
 			s.add("setting", name+" "+db.Parameters[name])

@@ -14,6 +14,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/initdb"
 	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/stack/health"
 )
@@ -45,6 +46,8 @@ type Start struct {
 	// refs are the references of pawskind's own images by name, and appRefs those of the apps.
 	refs    map[string]string
 	appRefs []string
+	// servers are those of PostgreSQL and Redis.
+	servers render.Servers
 	// toolbox is the image that forwards ports. It runs beside the nodes.
 	toolbox string
 	leftOut []appimages.LeftOut

@@ -112,7 +112,7 @@ func DryRun(ctx context.Context, w *workspace.Workspace, o Options, agrees bool)
 			return nil, err
 		}
 	}
-	return NewPreview(&workspace.Workspace{Config: cmp.Or(w.Config.Provisional, w.Config)})
+	return NewPreview(ctx, &workspace.Workspace{Config: cmp.Or(w.Config.Provisional, w.Config)})
 }
 
 // Again returns the options that start the running environment again with all that it has.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -14,19 +15,25 @@ import (
 	"github.com/paws360/pawskind/internal/command/certs"
 	"github.com/paws360/pawskind/internal/command/snapshot"
 	"github.com/paws360/pawskind/internal/command/up"
+	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/servers"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 )
 
-// major takes the data to another major version of PostgreSQL.
+// major takes the data to another server of PostgreSQL, by a dump: to another major version, or to the project's image.
 type major struct {
 	*workspace.Workspace
 	user up.User
-	// from and to are the major versions.
+	// from and to are the major versions. to is empty for the one in the project's image.
 	from, to string
+	// image is set if only the project's image will do.
+	image bool
+	next  render.Server
 }
 
 func (m major) snapshots() snapshot.Keeper { return snapshot.Keeper{Workspace: m.Workspace} }
@@ -38,32 +45,76 @@ func (m major) backups(p *progress.Progress) backup.Keeper {
 // run tries the upgrade on a copy, and then does it unless onlyRehearse is set. After an error, the present version
 // continues with its data.
 func (m major) run(ctx context.Context, onlyRehearse bool) error {
-	if !slices.Contains(images.PostgresVersions(), m.to) {
+	if m.to != "" && !slices.Contains(images.PostgresVersions(), m.to) {
 		return problem.New(problem.Usage, "there is no image of PostgreSQL %s", m.to).
 			Do("Use one of %v", images.PostgresVersions())
 	}
+	// Not when the cluster is gone, and the way back has to start it without a question.
+	grant, err := m.AskConsent(ctx, m.user.ConfirmLoss)
+	if err != nil {
+		return err
+	}
+	if m.next, err = m.provide(ctx, grant); err != nil {
+		return err
+	}
+	m.to = strconv.Itoa(m.next.Facts.Major())
 	if err := m.rehearse(ctx); err != nil || onlyRehearse {
 		return err
 	}
-	// Not when the cluster is gone, and the way back has to start it without a question.
-	if _, err := m.AskConsent(ctx, m.user.ConfirmLoss); err != nil {
+	question := "The stack stops, and starts with %s and the same data. Continue?"
+	if err := m.user.ConfirmLoss(fmt.Sprintf(question, m.next)); err != nil {
 		return err
 	}
-	question := "The stack stops, and starts with PostgreSQL %s and the same data. Continue?"
-	if err := m.user.ConfirmLoss(fmt.Sprintf(question, m.to)); err != nil {
-		return err
-	}
-	saved := fmt.Sprintf("postgres-%s-%s", m.from, time.Now().Format("2006-01-02-150405"))
+	saved := snapshotName("postgres", m.from)
 	options := up.Again(ctx, m.Workspace)
-	err := m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, saved, m.from, m.to) })
-	if err == nil {
-		err = tryVersion(ctx, m.Workspace, m.to, func() error { return m.arrive(ctx, saved) })
+	err = m.alone(func(p *progress.Progress) error { return m.backups(p).Leave(ctx, m.change(saved)) })
+	switch arrive := func() error { return m.arrive(ctx, saved) }; {
+	case err != nil:
+	case m.next.Packages == "" && render.SpecVersion(m.Config) == "": // the project's image has the version
+		m.Load(ctx, m.Config.WithoutStack())
+		err = arrive()
+	default:
+		err = tryVersion(ctx, m.Workspace, m.to, arrive)
 	}
 	if err != nil {
 		return m.stay(ctx, saved, err)
 	}
 	m.user.Done("PostgreSQL is %s now, with all data. That of %s is the snapshot %s.", m.to, m.from, saved)
 	return up.Up(ctx, m.Workspace, m.user, options)
+}
+
+func snapshotName(component, version string) string {
+	return fmt.Sprintf("%s-%s-%s", component, version, time.Now().Format("2006-01-02-150405"))
+}
+
+// provide returns the server that the data goes to.
+func (m major) provide(ctx context.Context, grant consent.Grant) (render.Server, error) {
+	env, err := m.Desired()
+	if err != nil {
+		return render.Server{}, err
+	}
+	plan, _ := render.PlanNewServers(m.Config, env, m.to)
+	return withMaker(ctx, m.Workspace, m.user, grant, func(maker *servers.Builder) (render.Server, error) {
+		if !m.image {
+			return servers.Ensure(ctx, maker, plan)
+		}
+		return newestOwn(ctx, maker, plan)
+	})
+}
+
+func (m major) change(saved string) backup.Change {
+	remedy := "Run pawskind snapshot restore " + saved
+	if m.next.Packages != "" || render.SpecVersion(m.Config) != "" {
+		remedy = fmt.Sprintf("Set spec.postgres.version to %q in %s, and run pawskind snapshot restore %s",
+			m.from, project.File, saved)
+	}
+	return backup.Change{
+		Name: saved, Next: render.Servers{Postgres: &m.next}, Deleted: []string{"data-patroni-*", "data-etcd-*"},
+		Unfinished: &project.Unfinished{
+			Operation: project.Upgrade, Remedy: remedy,
+			What: "the upgrade to PostgreSQL " + m.to + " has not ended, so its data can be missing",
+		},
+	}
 }
 
 // alone runs a part of the upgrade while no other command can change the project's data.
@@ -87,7 +138,7 @@ func (m major) rehearse(ctx context.Context) error {
 	err := m.alone(func(p *progress.Progress) error {
 		copier, err := m.snapshots().Copier(ctx)
 		if err == nil {
-			rows, err = m.backups(p).Rehearse(ctx, copier, m.to)
+			rows, err = m.backups(p).Rehearse(ctx, copier, m.next)
 		}
 		return err
 	})

@@ -50,7 +50,8 @@ func (u Upgrader) Postgres(ctx context.Context, wanted string) (r Result, err er
 	if err != nil {
 		return r, err
 	}
-	name, builder := render.PostgresImage(env), &images.Builder{Engine: e, Root: u.Config.Source, Progress: u.Progress}
+	plan, _ := render.PlanServers(u.Config, env, u.Config.ClusterData())
+	name, builder := plan.Packages.Name(), &images.Builder{Engine: e, Root: u.Config.Source, Progress: u.Progress}
 	refs, err := builder.Ensure(ctx, []string{name}, true)
 	if err != nil {
 		return r, problem.New(problem.ImageUnavailable, "cannot build image %s", name).Because(err)
@@ -82,6 +83,6 @@ func checkNewest(newest, wanted string) error {
 	if _, minor, _ := strings.Cut(wanted, "."); minor == "" || wanted == newest {
 		return nil
 	}
-	return problem.New(problem.Usage, "PostgreSQL %s cannot be installed: the newest packages are of %s", wanted, newest).
+	return problem.New(problem.Usage, "PostgreSQL %s cannot be installed: the newest version is %s", wanted, newest).
 		Do("Run pawskind upgrade postgres without a version")
 }

@@ -11,7 +11,7 @@ func TestCheckNewest_RefusesOtherMinorVersions(t *testing.T) {
 	require.NoError(t, checkNewest("17.6", "17"))
 	require.NoError(t, checkNewest("17.6", "17.6"))
 	require.ErrorContains(t, checkNewest("17.6", "17.5"),
-		"PostgreSQL 17.5 cannot be installed: the newest packages are of 17.6")
+		"PostgreSQL 17.5 cannot be installed: the newest version is 17.6")
 }
 
 func TestVersion(t *testing.T) {

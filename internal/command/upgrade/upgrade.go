@@ -1,5 +1,5 @@
-// Package upgrade takes PostgreSQL to another version: to a minor one while the stack runs, to a major one with a new
-// cluster.
+// Package upgrade takes a database to another server: PostgreSQL to a minor version while the stack runs, all else with
+// a new cluster.
 package upgrade
 
 import (
@@ -8,6 +8,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/command/up"
 	"github.com/paws360/pawskind/internal/host/progress"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -18,6 +19,8 @@ type Options struct {
 	Version string
 	// Rehearse only tries another major version on a copy of the data.
 	Rehearse bool
+	// Image moves the data to the image that the project names.
+	Image bool
 }
 
 // Run upgrades PostgreSQL. For another major version it returns nil: that shows its own result.
@@ -27,12 +30,15 @@ func Run(ctx context.Context, w *workspace.Workspace, user up.User, o Options) (
 		return nil, err
 	}
 	from := env.Spec.Postgres.Version
-	if to, _, _ := strings.Cut(o.Version, "."); to != "" && to != from {
-		return nil, major{Workspace: w, user: user, from: from, to: to}.run(ctx, o.Rehearse)
+	if to, _, _ := strings.Cut(o.Version, "."); o.Image || to != "" && to != from {
+		return nil, major{Workspace: w, user: user, from: from, to: to, image: o.Image}.run(ctx, o.Rehearse)
 	}
 	if o.Rehearse {
 		return nil, problem.New(problem.Usage, "--rehearse tries another major version, and PostgreSQL is %s", from).
 			Do("Name the version: pawskind upgrade postgres VERSION --rehearse")
+	}
+	if saved := render.SavedServers(w.Config.ClusterData(), env.Namespace).Postgres; saved != nil && saved.Packages == "" {
+		return ownMinor(ctx, w, user, *saved, o.Version)
 	}
 	unlock, err := w.Config.Lock()
 	if err != nil {

@@ -112,7 +112,7 @@ func List(f Facts) (list []Want) {
 			list = append(list, Want{kind, f.Resolve(path), service})
 		}
 	}
-	for apps := slices.Clone(f.Stack.Apps); len(apps) > 0; apps = apps[1:] {
+	for apps := f.Stack.Built(); len(apps) > 0; apps = apps[1:] {
 		app := apps[0]
 		apps = slices.AppendSeq(apps, maps.Values(app.Uses))
 		add(Build, app.Name, app.Path)

@@ -48,22 +48,51 @@ func (b *Builder) Ensure(ctx context.Context, names []string, force bool) (map[s
 	if err != nil {
 		return nil, err
 	}
+	return refs, b.provide(ctx, missing, refs, force)
+}
+
+// provide pulls or builds images, and before each the bases that it needs. refs are their references by their names.
+func (b *Builder) provide(ctx context.Context, missing []Image, refs map[string]string, force bool) (err error) {
 	if !force {
 		if missing, err = b.pullPublished(ctx, missing, refs); err != nil {
-			return nil, err
+			return err
 		}
 	}
+	refs = maps.Clone(refs)
+	var bases []Image
+	for _, image := range missing {
+		for _, argument := range slices.Sorted(maps.Keys(image.Bases)) {
+			base := image.Bases[argument]
+			if refs[base.Name] != "" {
+				continue
+			}
+			if refs[base.Name], err = Ref(b.Root, base); err != nil {
+				return err
+			}
+			if force || !b.Engine.HasImage(ctx, refs[base.Name]) {
+				bases = append(bases, base)
+			}
+		}
+	}
+	if !force {
+		if bases, err = b.pullPublished(ctx, bases, refs); err != nil {
+			return err
+		}
+	}
+	missing = append(bases, missing...)
+	slices.SortStableFunc(missing, func(a, b Image) int { return len(a.Bases) - len(b.Bases) })
 	tasks := map[string]*progress.Task{}
 	for _, image := range missing {
 		tasks[image.Name] = b.Progress.Expect(b.duration(ctx, image, refs[image.Name]))
+		defer tasks[image.Name].End()
 	}
 	for _, image := range missing {
 		if err := b.build(ctx, image, refs[image.Name], force, tasks[image.Name]); err != nil {
-			return nil, err
+			return err
 		}
 		b.Engine.Prune(ctx, refs[image.Name])
 	}
-	return refs, nil
+	return nil
 }
 
 // EnsureImage builds an image that is not in the catalogue, if the engine does not have it, and returns its reference.
@@ -72,7 +101,7 @@ func (b *Builder) EnsureImage(ctx context.Context, image Image) (string, error) 
 	if err != nil || b.Engine.HasImage(ctx, ref) {
 		return ref, err
 	}
-	return ref, b.Build(ctx, image, ref)
+	return ref, b.provide(ctx, []Image{image}, map[string]string{image.Name: ref}, false)
 }
 
 // Build builds an image and gives it this reference.
@@ -131,6 +160,9 @@ func (b *Builder) build(ctx context.Context, image Image, ref string, force bool
 	}
 	bundle, err := CABundle()
 	if err != nil {
+		return err
+	}
+	if image.Args, err = image.arguments(b.Root); err != nil {
 		return err
 	}
 	reader, writer := io.Pipe()
@@ -197,7 +229,7 @@ func (b *Builder) command(ctx context.Context, image Image, ref string, force bo
 	return command
 }
 
-// List returns the status of every image in the catalogue.
+// List returns the status of the images in the catalogue. It leaves out unusual servers that the engine does not have.
 func (b *Builder) List(ctx context.Context) ([]Status, error) {
 	var list []Status
 	for _, image := range Catalogue() {
@@ -217,7 +249,10 @@ func (b *Builder) List(ctx context.Context) ([]Status, error) {
 			}
 			s.Present, s.ID, s.Bytes, s.Created = true, found[0].ID, found[0].Size, found[0].Created
 		}
-		list = append(list, s)
+		if p, server := FindPackages(s.Name); s.Present || !server || p == DefaultRedis ||
+			p == PostgresPackages(p.Version, p.PostGIS) {
+			list = append(list, s)
+		}
 	}
 	return list, nil
 }

@@ -4,7 +4,6 @@ package images
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 )
@@ -22,6 +21,8 @@ type Image struct {
 	// Suite is the Debian release of the base image. Empty if there is none.
 	Suite string
 	Args  map[string]string
+	// Bases are images that it is built on, by the build arguments that get their references.
+	Bases map[string]Image
 	// Target is the stage to build; the last one if empty.
 	Target string
 	// Labels are added to the image. They do not change its tag.
@@ -45,6 +46,7 @@ type Image struct {
 // Names of the images.
 const (
 	Etcd    = "etcd"
+	Patroni = "patroni"
 	Redis   = "redis"
 	Manager = "manager"
 	Toolbox = "toolbox"
@@ -53,34 +55,13 @@ const (
 	Metrics = "metrics"
 )
 
-// DefaultPostgres is the major version of PostgreSQL in an environment that names none.
-const DefaultPostgres = "17"
-
-// postgresSuites are the Debian releases that have each major version of PostgreSQL.
-var postgresSuites = map[string]string{"15": "bookworm", "17": "trixie", "18": "forky"}
-
-// PostgresVersions returns the major versions of PostgreSQL that have an image.
-func PostgresVersions() []string { return slices.Sorted(maps.Keys(postgresSuites)) }
-
-// Postgres returns the name of the image with this major version of PostgreSQL.
-func Postgres(version string, postgis bool) string {
-	if postgis {
-		return "postgis-" + version
-	}
-	return "patroni-" + version
-}
-
 // Catalogue returns all images.
 func Catalogue() []Image {
-	return []Image{
-		{Name: Etcd, Context: "images/etcd", Suite: "trixie", Member: true, Takes: 30 * time.Second},
-		postgresImage("17", false),
-		postgresImage("15", false),
-		postgresImage("18", false),
-		postgresImage("17", true),
-		postgresImage("15", true),
-		postgresImage("18", true),
-		{Name: Redis, Context: "images/redis", Suite: "trixie", Member: true, Takes: 10 * time.Second},
+	all := []Image{{Name: Etcd, Context: "images/etcd", Suite: "trixie", Member: true, Takes: 30 * time.Second}, patroni}
+	for _, p := range allPackages() {
+		all = append(all, p.image())
+	}
+	return append(all, []Image{
 		{
 			Name:       Manager,
 			Context:    ".",
@@ -104,26 +85,7 @@ func Catalogue() []Image {
 		},
 		{Name: Traces, Context: "images/traces", Suite: "trixie", Takes: 2 * time.Minute, Rare: true},
 		{Name: Metrics, Context: "images/metrics", Suite: "trixie", Takes: 30 * time.Second, Rare: true},
-	}
-}
-
-// postgresImage returns the image with this major version of PostgreSQL.
-func postgresImage(version string, postgis bool) Image {
-	suite := postgresSuites[version]
-	image := Image{
-		Name:    Postgres(version, postgis),
-		Context: "images/patroni",
-		Suite:   suite,
-		Args:    map[string]string{"SUITE": suite, "PG_MAJOR": version},
-		Member:  true,
-		Takes:   50 * time.Second,
-		Rare:    postgis || version != DefaultPostgres,
-	}
-	if postgis {
-		image.Args["POSTGIS"] = "1"
-		image.Takes = 80 * time.Second
-	}
-	return image
+	}...)
 }
 
 // Default returns the names of the images of an environment with this major version of PostgreSQL.

@@ -176,6 +176,9 @@ func Ref(root string, image Image) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if image.Args, err = image.arguments(root); err != nil {
+		return "", err
+	}
 	sum := sha256.New()
 	for _, key := range slices.Sorted(maps.Keys(image.Args)) {
 		fmt.Fprintf(sum, "arg %s=%s\n", key, image.Args[key])

@@ -278,24 +278,6 @@ func TestCatalogue(t *testing.T) {
 	require.ErrorContains(t, err, `there is no image "mysql"`)
 }
 
-func TestCatalogue_BuildsEachPostgresFromTheReleaseThatHasIt(t *testing.T) {
-	for name, want := range map[string]struct {
-		args map[string]string
-		rare bool
-	}{
-		"patroni-15": {map[string]string{"SUITE": "bookworm", "PG_MAJOR": "15"}, true},
-		"patroni-17": {map[string]string{"SUITE": "trixie", "PG_MAJOR": "17"}, false},
-		"patroni-18": {map[string]string{"SUITE": "forky", "PG_MAJOR": "18"}, true},
-		"postgis-18": {map[string]string{"SUITE": "forky", "PG_MAJOR": "18", "POSTGIS": "1"}, true},
-	} {
-		image, err := Find(name)
-		require.NoError(t, err)
-		require.Equal(t, want.args, image.Args, name)
-		require.Equal(t, want.args["SUITE"], image.Suite, name)
-		require.Equal(t, want.rare, image.Rare, name)
-	}
-}
-
 func TestBuildError_ShowsFailedStep(t *testing.T) {
 	failed := &BuildError{Image: "a", Err: errors.New("exit status 1"), Log: "DEPRECATED\nStep 1/2 : FROM b\n ---> 1\n" +
 		"Step 2/2 : RUN mvn package\n ---> Running in 2\n\x1b[91m[ERROR] A.java:[1,2] ';' expected\n\x1b[0mhelp\n" +

@@ -26,6 +26,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
+	"github.com/paws360/pawskind/internal/member/serverimage"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/patroni"
 )
@@ -36,19 +37,29 @@ type Scripts struct {
 	engine             *engine.Engine
 	cluster, namespace string
 	database           project.Database
+	// inImage are the names of the image's own scripts.
+	inImage []string
 	// record is the file with the digests of the scripts that have run.
 	record string
 	// filled is set if the database can have data. The official image runs scripts with new data only.
 	filled bool
 }
 
-// New returns the scripts of a project, or nil if it has none.
-func New(config *project.Config, e *engine.Engine) *Scripts {
-	if config.Stack.Postgres == nil || len(config.Stack.Postgres.InitScripts) == 0 {
+// New returns the scripts of a project, or nil if it has none. inImage are the names of those in its server's image.
+func New(config *project.Config, e *engine.Engine, inImage []string) *Scripts {
+	db := config.Stack.Postgres
+	if db == nil || db.User == "" { // the pods have no folder for scripts
+		return nil
+	}
+	if db.CoversScripts {
+		inImage = nil
+	}
+	if len(db.InitScripts)+len(inImage) == 0 {
 		return nil
 	}
 	return &Scripts{
-		engine: e, cluster: config.Name, namespace: config.Namespace,
+		inImage: inImage,
+		engine:  e, cluster: config.Name, namespace: config.Namespace,
 		database: *config.Stack.Postgres, record: filepath.Join(config.ClusterData(), "init-scripts.json"),
 		filled: render.UsesPostgres(config.ClusterData(), config.Namespace),
 	}
@@ -87,6 +98,12 @@ var runScript string
 // Run executes all scripts on the leader as the project's user, in the folder and with the variables that the official
 // image gives them. It returns the settings that they have changed by ALTER SYSTEM.
 func (s *Scripts) Run(ctx context.Context, leader string, show func(script string)) (settings []string, err error) {
+	if len(s.inImage) > 0 {
+		own := []string{"cp", "-R", serverimage.ScriptsFolder + "/.", patroni.InitFolder}
+		if err := s.exec(ctx, leader, nil, io.Discard, own...); err != nil {
+			return nil, problem.New(problem.InitScriptFailed, "the init scripts of the image cannot be copied").Because(err)
+		}
+	}
 	reader, writer := io.Pipe()
 	go func() { writer.CloseWithError(s.archive(writer)) }()
 	unpack := []string{"tar", "-xf", "-", "-C", "/", "--no-same-owner", "--no-overwrite-dir"}
@@ -99,6 +116,11 @@ func (s *Scripts) Run(ctx context.Context, leader string, show func(script strin
 	command := []string{"bash", runFile, cmp.Or(s.database.InitLocale, "C")}
 	for _, file := range s.database.InitScripts {
 		command = append(command, s.target(file))
+	}
+	for _, name := range s.inImage {
+		if file := path.Join(patroni.InitFolder, name); !slices.Contains(command, file) {
+			command = append(command, file)
+		}
 	}
 	p := &steps{show: show}
 	if err := p.failure(s.exec(ctx, leader, nil, p, command...)); err != nil {

@@ -115,6 +115,8 @@ type Database struct {
 	Aliases []string `json:"aliases,omitempty"`
 	// Version is the major version that the project asks for; empty for any.
 	Version string `json:"version,omitempty"`
+	// Server is the image that the project names for it.
+	Server Server `json:"-"`
 	// User, Password and Name are the login and the database that the project's files set up.
 	User     string `json:"user,omitempty"`
 	Password string `json:"-"`
@@ -132,6 +134,8 @@ type Database struct {
 	// InitScripts are absolute paths of SQL files and shell scripts that run once, in this order, when the data
 	// is new.
 	InitScripts []string `json:"initScripts,omitempty"`
+	// CoversScripts is set if a mount covers the scripts that the image has itself.
+	CoversScripts bool `json:"-"`
 	// InitLocale decides their exact order. It is empty for that of the bytes.
 	InitLocale string `json:"-"`
 	// InlineScripts are those of InitScripts that are no files of this machine, by their path in the service.

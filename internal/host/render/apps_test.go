@@ -72,7 +72,7 @@ func TestEnvironment_GivesDatabasesTheLoginsOfTheProject(t *testing.T) {
 }
 
 func TestEnvironment_HasPostgresVersionOfTheProject(t *testing.T) {
-	for asked, want := range map[string]string{"15": "15", "18": "18", "16": "17", "14": "15", "19": "18", "": ""} {
+	for asked, want := range map[string]string{"15": "15", "18": "18", "16": "16", "13": "14", "19": "18", "": ""} {
 		c, stack := configOf(project.ProfileFull), shop()
 		stack.Postgres.Version = asked
 		c.Stack = stack

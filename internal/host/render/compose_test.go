@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,7 +36,7 @@ func fromCompose(t *testing.T, folder string, declared ...project.App) (*project
 	text, err := yaml.Marshal(env.Spec)
 	require.NoError(t, err)
 	result := strings.ReplaceAll(string(text), mountClaim+digest(RealRoot(config)), mountClaim+"PROJECT")
-	for _, note := range append(Notes(stack), stack.Notes...) {
+	for _, note := range slices.Concat(Notes(stack), ServerNotes(config, t.TempDir()), stack.Notes) {
 		result += "# " + note.Text + "\n"
 	}
 	return config, result

@@ -30,9 +30,6 @@ func addDatabases(env *v1alpha1.PawsEnvironment, stack project.Stack) {
 		spec := &env.Spec.Postgres
 		spec.Aliases, spec.Parameters = db.Aliases, postgresParameters(db.Parameters)
 		spec.Locale = cmp.Or(spec.Locale, db.Locale)
-		if db.PostGIS {
-			env.Annotations = map[string]string{annotationPostGIS: "true"}
-		}
 		if spec.Version == "" {
 			spec.Version = PostgresVersion(db.Version)
 		}
@@ -114,7 +111,7 @@ func logins(db *project.Database) []login {
 }
 
 // PostgresVersion returns the version that runs in place of the wanted one: the next newer one that there is. Without a
-// wanted version, it is the default.
+// wanted version, it is empty.
 func PostgresVersion(wanted string) string {
 	major, _, _ := strings.Cut(wanted, ".")
 	number, err := strconv.Atoi(major)
@@ -122,26 +119,12 @@ func PostgresVersion(wanted string) string {
 		return ""
 	}
 	supported := images.PostgresVersions()
-	slices.Sort(supported)
 	for _, version := range supported {
 		if n, _ := strconv.Atoi(version); n >= number {
 			return version
 		}
 	}
 	return supported[len(supported)-1]
-}
-
-// UseDefaultPostgres replaces a version that only the Compose file asks for by the default one. It returns false if the
-// user or existing data asks for it.
-func UseDefaultPostgres(c *project.Config, env *v1alpha1.PawsEnvironment) bool {
-	const usual = "17"
-	own, _ := c.Spec["postgres"].(map[string]any)
-	if c.Stack.Postgres == nil || env.Spec.Postgres.Version == usual || own["version"] != nil ||
-		HasRun(c.ClusterData(), env.Namespace) {
-		return false
-	}
-	env.Spec.Postgres.Version = usual
-	return true
 }
 
 // managedParameters are settings of a single server that a replicated one has from its operator.
@@ -232,17 +215,6 @@ func Notes(stack project.Stack) []project.Note {
 			notes = append(notes, project.Note{Text: fmt.Sprintf(
 				"These settings of %s do not apply, because the operator sets them: %s", db.Service, strings.Join(dropped, ", "),
 			)})
-		}
-		if db.Version == "" {
-			notes = append(notes, project.Note{
-				Text: db.Service + " names no version, so it is PostgreSQL 17. To choose another, add to pawskind.yaml: " +
-					"spec: {postgres: {version: \"18\"}}",
-			})
-		}
-		if runs := PostgresVersion(db.Version); runs != db.Version {
-			notes = append(notes, project.Note{
-				Text: fmt.Sprintf("%s is PostgreSQL %s in the environment, not %s", db.Service, runs, db.Version),
-			})
 		}
 	}
 	return notes

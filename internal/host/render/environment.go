@@ -207,24 +207,6 @@ func shrinkUnused(env *v1alpha1.PawsEnvironment, stack project.Stack, saved shap
 	}
 }
 
-// ImageNames returns the names of pawskind's own images that the environment needs.
-func ImageNames(env *v1alpha1.PawsEnvironment) []string {
-	return []string{images.Etcd, PostgresImage(env), images.Redis, images.Manager}
-}
-
-// annotationPostGIS marks environments whose PostgreSQL needs PostGIS.
-const annotationPostGIS = "paws360.io/postgis"
-
-// PostgresImage returns the name of the image with the environment's PostgreSQL. A version without an image gets the
-// default, because the API server refuses the version later and names the valid ones.
-func PostgresImage(env *v1alpha1.PawsEnvironment) string {
-	version := env.Spec.Postgres.Version
-	if !slices.Contains(images.PostgresVersions(), version) {
-		version = images.DefaultPostgres
-	}
-	return images.Postgres(version, env.Annotations[annotationPostGIS] != "")
-}
-
 // LocalApp returns the name of the project's app that a placeholder image such as pawskind.invalid/backend:local stands
 // for. The first release wrote pawskind/backend:local.
 func LocalApp(image string) (string, bool) {

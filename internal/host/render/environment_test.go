@@ -18,21 +18,6 @@ func configOf(profile string) *project.Config {
 	return &project.Config{Namespace: "paws360", Profile: profile, Stack: stack}
 }
 
-func TestImageNames_FollowPostgresVersion(t *testing.T) {
-	for version, want := range map[string]string{
-		"": "patroni-17", "15": "patroni-15", "17": "patroni-17", "18": "patroni-18",
-		"16": "patroni-17", // the API server refuses it
-	} {
-		env := Default()
-		env.Spec.Postgres.Version = version
-		require.Contains(t, ImageNames(env), want, version)
-	}
-	env := Default()
-	env.Spec.Postgres.Version = "18"
-	env.Annotations = map[string]string{annotationPostGIS: "true"}
-	require.Contains(t, ImageNames(env), "postgis-18")
-}
-
 func TestEnvironment_FastHasSingleMembers(t *testing.T) {
 	env, err := environmentOf(configOf(project.ProfileFast))
 	require.NoError(t, err)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -20,14 +21,14 @@ const (
 	AgentNamespace    = "pawskind-agent"
 )
 
-// relatedImages maps the operator's environment variables to images.
-var relatedImages = map[string][]string{
-	"RELATED_IMAGE_ETCD":        {images.Etcd},
-	"RELATED_IMAGE_POSTGRES_15": {images.Postgres("15", false), images.Postgres("15", true)},
-	"RELATED_IMAGE_POSTGRES_17": {images.Postgres("17", false), images.Postgres("17", true)},
-	"RELATED_IMAGE_POSTGRES_18": {images.Postgres("18", false), images.Postgres("18", true)},
-	"RELATED_IMAGE_REDIS":       {images.Redis},
-	"RELATED_IMAGE_KEEPER":      {images.Manager},
+// relatedImage returns the name of the image that a variable of the operator has, or "".
+func relatedImage(variable string) string {
+	if version, found := strings.CutPrefix(variable, "RELATED_IMAGE_POSTGRES_"); found {
+		return images.Postgres(version, false)
+	}
+	return map[string]string{
+		"RELATED_IMAGE_ETCD": images.Etcd, "RELATED_IMAGE_REDIS": images.Redis, "RELATED_IMAGE_KEEPER": images.Manager,
+	}[variable]
 }
 
 // collectLogs is the agents' argument for the address of VictoriaLogs.
@@ -94,10 +95,8 @@ func putImages(workload *unstructured.Unstructured, refs map[string]string) erro
 				continue
 			}
 			name, _ := variable["name"].(string)
-			for _, image := range relatedImages[name] {
-				if ref := refs[image]; ref != "" {
-					variable["value"] = ref
-				}
+			if ref := refs[relatedImage(name)]; ref != "" {
+				variable["value"] = ref
 			}
 		}
 	}

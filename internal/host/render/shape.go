@@ -1,9 +1,11 @@
 package render
 
 import (
+	"cmp"
 	"encoding/json"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -32,6 +34,8 @@ type shape struct {
 	Apps []string `json:"apps,omitempty"`
 	// Used is set once the project uses PostgreSQL. Data of older versions lacks it, and counts as used.
 	Used *bool `json:"used,omitempty"`
+	// Servers run the data. Data of older versions lacks them.
+	Servers *Servers `json:"servers,omitempty"`
 }
 
 func shapeOf(env *v1alpha1.PawsEnvironment) shape {
@@ -59,8 +63,8 @@ func shapeOf(env *v1alpha1.PawsEnvironment) shape {
 
 func shapeFile(root, namespace string) string { return filepath.Join(root, namespace, "shape.json") }
 
-// SaveShape stores the environment's shape next to its data.
-func SaveShape(root string, env *v1alpha1.PawsEnvironment) error {
+// SaveShape stores the environment's shape and its servers next to its data.
+func SaveShape(root string, env *v1alpha1.PawsEnvironment, servers Servers) error {
 	next, saved := shapeOf(env), savedShape(root, env.Namespace)
 	used := saved.isUsed() || len(env.Spec.Postgres.Aliases) > 0 ||
 		slices.ContainsFunc(env.Spec.Routes, func(r v1alpha1.RouteSpec) bool {
@@ -70,27 +74,31 @@ func SaveShape(root string, env *v1alpha1.PawsEnvironment) error {
 		next.Apps = append(next.Apps, a.Name)
 		used = used || slices.Contains(a.DependsOn, naming.Postgres)
 	}
-	next.Used = &used
-	content, err := json.Marshal(next)
+	next.Used, next.Servers = &used, &servers
+	return next.write(root, env.Namespace)
+}
+
+func (s shape) write(root, namespace string) error {
+	content, err := json.Marshal(s)
 	if err != nil {
 		return err
 	}
-	file := shapeFile(root, env.Namespace)
+	file := shapeFile(root, namespace)
 	if err := confined.WriteFile(file, append(content, '\n'), 0o644); err != nil {
 		return problem.New(problem.FileFailed, "cannot write %s", file).Because(err)
 	}
 	return nil
 }
 
-// SetPostgres notes that the data is of another major version of PostgreSQL. All else about the data stays.
-func SetPostgres(root, namespace, version string) error {
-	saved, file := savedShape(root, namespace), shapeFile(root, namespace)
-	saved.Postgres = version
-	content, err := json.Marshal(saved)
-	if err == nil {
-		err = confined.WriteFile(file, append(content, '\n'), 0o644)
+// SetServers notes that the data continues with other servers. A nil one stays, and so does all else about the data.
+func SetServers(root, namespace string, next Servers) error {
+	saved := savedShape(root, namespace)
+	servers := saved.servers()
+	if next.Postgres != nil {
+		saved.Postgres = strconv.Itoa(next.Postgres.Facts.Major())
 	}
-	return err
+	saved.Servers = &Servers{Postgres: cmp.Or(next.Postgres, servers.Postgres), Redis: cmp.Or(next.Redis, servers.Redis)}
+	return saved.write(root, namespace)
 }
 
 // savedShape returns the shape of the data of an earlier start. It is empty without any.

@@ -54,6 +54,8 @@ func Read(ctx context.Context, settings *project.Config, data string) *project.C
 	})
 	if err != nil {
 		stack = project.Stack{}
+	} else if len(refused) == 0 {
+		stack.Notes = append(stack.Notes, render.ServerNotes(settings.With(stack, nil), data)...)
 	}
 	if len(refused) == 0 {
 		return settings.With(stack, err)

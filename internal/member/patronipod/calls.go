@@ -115,18 +115,20 @@ func run(command *exec.Cmd) error {
 	return nil
 }
 
-// firstStatements create the application's role and database. psql reads the password from the environment, because
-// every process can read arguments. The SET statements keep it out of the log, also if a statement fails.
-const firstStatements = `\getenv database APP_DATABASE
-\getenv user APP_USER
-\getenv password APP_PASSWORD
-SET log_statement = none;
+// firstStatements create the application's role and database. The SET statements keep the password out of the log,
+// also if a statement fails.
+const firstStatements = `SET log_statement = none;
 SET log_min_error_statement = panic;
 SET log_min_duration_statement = -1;
 CREATE ROLE :"user" LOGIN PASSWORD :'password';
 CREATE DATABASE :"database" OWNER :"user";
 REVOKE ALL ON DATABASE :"database" FROM PUBLIC;
 `
+
+// set returns the line that gives a variable of psql a value.
+func set(name, value string) string {
+	return `\set ` + name + " '" + strings.NewReplacer("'", "''", `\`, `\\`, "\n", `\n`, "\r", `\r`).Replace(value) + "'\n"
+}
 
 // PostBootstrap fills a new cluster. Patroni calls it with the superuser's connection string.
 func PostBootstrap(ctx context.Context, arguments []string) error {
@@ -135,8 +137,9 @@ func PostBootstrap(ctx context.Context, arguments []string) error {
 	}
 	m := newMember()
 	psql := exec.CommandContext(ctx, "psql", arguments[0], "--no-psqlrc", "--quiet", "--set", "ON_ERROR_STOP=1")
-	psql.Stdin = strings.NewReader(firstStatements)
-	psql.Env = append(os.Environ(), "APP_PASSWORD="+m.secrets.Get(naming.KeyDatabasePassword))
+	// The password is no argument, because every process can read arguments. psql 14 has no \getenv.
+	psql.Stdin = strings.NewReader(set("database", os.Getenv("APP_DATABASE")) + set("user", os.Getenv("APP_USER")) +
+		set("password", m.secrets.Get(naming.KeyDatabasePassword)) + firstStatements)
 	if err := run(psql); err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/paws360/pawskind/internal/member/redispod/conf"
 	"github.com/paws360/pawskind/internal/member/redispod/replication"
 	"github.com/paws360/pawskind/internal/member/redispod/resp"
+	"github.com/paws360/pawskind/internal/member/serverimage"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
@@ -50,6 +51,7 @@ type member struct {
 	names   inpod.Names
 	secrets inpod.Secrets
 	labels  inpod.Kubernetes
+	image   serverimage.Facts
 	data    string
 	tls     string // the folder of the certificate; empty without TLS
 
@@ -62,7 +64,7 @@ func newMember() (*member, error) {
 	pod := inpod.Current()
 	m := &member{
 		pod: pod, names: inpod.NewNames(pod), secrets: inpod.SecretsDir, labels: inpod.NewKubernetes(pod),
-		data: dataDir, tls: os.Getenv("TLS_DIR"), clients: map[string]*resp.Client{},
+		image: serverimage.Own(), data: dataDir, tls: os.Getenv("TLS_DIR"), clients: map[string]*resp.Client{},
 	}
 	content, err := os.ReadFile(filepath.Join(SettingsDir, SettingsFile))
 	if err == nil {
@@ -182,7 +184,8 @@ func (m *member) awaitName(ctx context.Context) {
 
 // users returns the lines of the configuration for a component's users.
 func (m *member) users(component string) string {
-	return conf.Users(m.Users[component], m.secrets.Valid)
+	is70 := m.image.Product == serverimage.Redis && m.image.Major() == 7 && m.image.Minor() == 0
+	return conf.Users(conf.Adapted(m.Users[component], is70, m.image.Commands), m.secrets.Valid)
 }
 
 // writeFile replaces a file that contains passwords.

@@ -122,6 +122,7 @@ func (m *member) configure(role replication.Role, minReplicas int) error {
 	server := conf.Server{
 		TLS: m.tls, Data: m.data, Host: m.pod.Host(), MinReplicas: minReplicas, MaxMemory: os.Getenv("MAXMEMORY"),
 		Password: m.secrets.Get(naming.KeyRedisReplication), Users: m.users(naming.Redis), Parameters: m.Parameters,
+		Modules: m.image.Modules,
 	}
 	switch {
 	case role.Master != server.Host:

@@ -216,6 +216,7 @@ func StatusMembers(r health.Report) []v1alpha1.MemberStatus {
 				Component: m.Component,
 				Name:      m.Name,
 				Role:      m.Role,
+				Version:   m.Version,
 				Health:    m.Health,
 				Message:   m.Message,
 			}

@@ -16,6 +16,8 @@ type Member struct {
 	Name      string          `json:"name"`
 	Role      string          `json:"role,omitempty"`
 	Health    v1alpha1.Health `json:"health"`
+	// Version is the product and the version that a server of PostgreSQL or Redis reports, such as "Valkey 8.1.1".
+	Version string `json:"version,omitempty"`
 	// LagSeconds is the replay lag of a replica; nil for other members, or if it is unknown.
 	LagSeconds *float64 `json:"lagSeconds,omitempty"`
 	Message    string   `json:"message,omitempty"`

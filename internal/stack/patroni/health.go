@@ -70,6 +70,9 @@ func judgeCluster(
 
 func judgeMember(spec v1alpha1.PostgresSpec, m MemberFacts, facts Facts, leaders []MemberFacts) health.Member {
 	member := health.Member{Component: naming.Postgres, Name: m.Name, Role: role(m), LagSeconds: m.LagSeconds}
+	if m.ServerVersion > 0 { // such as 170006
+		member.Version = fmt.Sprintf("PostgreSQL %d.%d", m.ServerVersion/10000, m.ServerVersion%10000)
+	}
 	switch {
 	case m.Err != "":
 		member.Health, member.Message = v1alpha1.Unhealthy, m.Err

@@ -22,9 +22,10 @@ type Running struct {
 
 const (
 	settingsQuery = `SELECT name, current_setting(name) FROM pg_settings WHERE name = ANY($1)`
+	// PostgreSQL 14 has no column datlocprovider.
 	databaseQuery = `SELECT pg_encoding_to_char(encoding), datcollate,
-  CASE datlocprovider WHEN 'i' THEN 'icu' WHEN 'b' THEN 'builtin' ELSE 'libc' END
-FROM pg_database WHERE datname = current_database()`
+  CASE to_jsonb(d)->>'datlocprovider' WHEN 'i' THEN 'icu' WHEN 'b' THEN 'builtin' ELSE 'libc' END
+FROM pg_database d WHERE datname = current_database()`
 	extensionQuery = `SELECT extname, extversion FROM pg_extension`
 )
 

@@ -19,6 +19,8 @@ type ServerFacts struct {
 	Err string
 	// RunID identifies the server process. Redis makes a new one at each start.
 	RunID string
+	// Version is the product with its version.
+	Version string
 	// Role is master or slave, as Redis reports it.
 	Role string
 	// MasterHost, LinkUp and Syncing are what a replica reports of its master.

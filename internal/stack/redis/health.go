@@ -90,7 +90,7 @@ func judgeServers(spec v1alpha1.RedisSpec, facts Facts, master string) health.Co
 }
 
 func judgeServer(s ServerFacts, facts Facts, master string) health.Member {
-	m := health.Member{Component: naming.Redis, Name: s.Name, Role: role(s), Health: v1alpha1.Healthy}
+	m := health.Member{Component: naming.Redis, Name: s.Name, Role: role(s), Version: s.Version, Health: v1alpha1.Healthy}
 	set := func(verdict v1alpha1.Health, format string, args ...any) {
 		m.Health, m.Message = verdict, fmt.Sprintf(format, args...)
 	}

@@ -110,6 +110,11 @@ func (s *ServerFacts) read(info map[string]string) {
 		return n
 	}
 	s.RunID, s.Role, s.MasterHost = info["run_id"], info["role"], info["master_host"]
+	if version := info["valkey_version"]; version != "" { // its redis_version is always 7.2.4
+		s.Version = "Valkey " + version
+	} else if version := info["redis_version"]; version != "" {
+		s.Version = "Redis " + version
+	}
 	s.LinkUp = info["master_link_status"] == "up"
 	s.Syncing = info["master_sync_in_progress"] == "1"
 	s.Loading = info["loading"] == "1"

@@ -542,6 +542,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: role
       type:
         scalar: string
+    - name: version
+      type:
+        scalar: string
 - name: com.github.paws360.pawskind.api.v1alpha1.ParitySpec
   map:
     fields:

@@ -32,6 +32,11 @@ func ParseSchema(text string) Schema {
 	return s
 }
 
+// HasExtension reports whether the database has an extension.
+func (s Schema) HasExtension(name string) bool {
+	return slices.ContainsFunc(s.objects, func(o object) bool { return o.kind == "EXTENSION" && o.name == name })
+}
+
 // ofDatabase reports whether an entry is about the database itself.
 func (o object) ofDatabase() bool {
 	return strings.HasPrefix(o.kind, "DATABASE") || o.schema == "-" && strings.HasPrefix(o.name, "DATABASE ")

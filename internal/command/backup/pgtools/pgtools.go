@@ -135,9 +135,9 @@ func (s Server) SchemaOf(ctx context.Context, dump io.Reader, flags ...string) (
 }
 
 // Load reads a dump into an empty database, and collects the statistics that queries need. Its writes wait for no
-// standby: the next write does.
+// standby: the next write does. TimescaleDB restores its chunks only in a mode of its own.
 func (s Server) Load(ctx context.Context, database string, dump io.Reader, flags ...string) error {
-	const script = `export PGOPTIONS="$PGOPTIONS -c synchronous_commit=local"
+	const script = `export PGOPTIONS="$PGOPTIONS -c synchronous_commit=local -c timescaledb.restoring=on"
 pg_restore --dbname="$PGDATABASE" --exit-on-error "$@" && psql --no-psqlrc --quiet --command=ANALYZE`
 	_, err := s.output(ctx, dump, database, append([]string{"sh", "-c", script, "sh"}, flags...)...)
 	return err

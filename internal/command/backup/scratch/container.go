@@ -19,6 +19,8 @@ type Image struct {
 	Ref    string
 	// Project is the project's folder for generated files. Only commands that lock it run containers.
 	Project string
+	// Extensions are the project's settings that load and configure extensions of PostgreSQL.
+	Extensions map[string]string
 }
 
 // Label marks the containers with the project.
@@ -75,14 +77,16 @@ func (c container) script(ctx context.Context, p pipe, text string, arguments ..
 	return c.run(ctx, p, append([]string{"bash", "-c", text, "scratch"}, arguments...)...)
 }
 
-// connect is a Bash script that passes a connection to a port of the container on to its input and output.
-const connect = `exec 3<>"/dev/tcp/127.0.0.1/$1"; cat <&3 & exec cat >&3`
+// portable runs a script that needs no Bash, which the images of Redis on Alpine lack.
+func (c container) portable(ctx context.Context, p pipe, text string, arguments ...string) error {
+	return c.run(ctx, p, append([]string{"sh", "-c", text, "scratch"}, arguments...)...)
+}
 
 // dial connects to a port of the container, which has no network.
 func (c container) dial(ctx context.Context, port string) net.Conn {
 	here, there := net.Pipe()
 	go func() {
-		_ = c.script(ctx, pipe{there, there}, connect, port)
+		_ = c.run(ctx, pipe{there, there}, "member", "connect", port)
 		_ = there.Close()
 	}()
 	return here

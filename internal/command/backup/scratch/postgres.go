@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/paws360/pawskind/internal/command/backup/pgtools"
+	"github.com/paws360/pawskind/internal/member/serverimage"
 )
 
 var (
@@ -40,7 +42,8 @@ func startPostgres(ctx context.Context, image Image, data string, mode ...string
 	if err != nil {
 		return nil, err
 	}
-	if err := c.script(ctx, pipe{}, postgresScript, append(mode, workDir)...); err != nil {
+	settings := strings.NewReader(serverimage.PostgresSettings(image.Extensions))
+	if err := c.script(ctx, pipe{in: settings}, postgresScript, append(mode, workDir)...); err != nil {
 		c.Close()
 		return nil, fmt.Errorf("start PostgreSQL: %w", err)
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"strings"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -24,12 +25,12 @@ func CopyOfRedis(ctx context.Context, image Image, data string) (*Redis, error) 
 	return startRedis(ctx, image, data, nil)
 }
 
-// NewRedis starts a server with the data of a dump.
-func NewRedis(ctx context.Context, image Image, dump io.Reader) (*Redis, error) {
-	return startRedis(ctx, image, "", dump)
+// NewRedis starts a server with the data of a dump, and with further options.
+func NewRedis(ctx context.Context, image Image, dump io.Reader, options ...string) (*Redis, error) {
+	return startRedis(ctx, image, "", dump, options...)
 }
 
-func startRedis(ctx context.Context, image Image, data string, dump io.Reader) (*Redis, error) {
+func startRedis(ctx context.Context, image Image, data string, dump io.Reader, options ...string) (*Redis, error) {
 	c, err := image.open(ctx, data)
 	if err != nil {
 		return nil, err
@@ -38,7 +39,8 @@ func startRedis(ctx context.Context, image Image, data string, dump io.Reader) (
 	if data != "" {
 		mode = []string{"copy", dataDir, workDir}
 	}
-	if err := c.script(ctx, pipe{in: dump}, redisScript, mode...); err != nil {
+	script := "OPTIONS='" + strings.Join(options, " ") + "'\n" + redisScript
+	if err := c.portable(ctx, pipe{in: dump}, script, mode...); err != nil {
 		c.Close()
 		return nil, fmt.Errorf("start Redis: %w", err)
 	}
@@ -47,7 +49,7 @@ func startRedis(ctx context.Context, image Image, data string, dump io.Reader) (
 
 // Dump writes a dump of all databases, as BGSAVE does.
 func (r *Redis) Dump(ctx context.Context, out io.Writer) error {
-	return r.script(ctx, pipe{out: out}, `redis-cli save >&2 && cat "$1/dump.rdb"`, workDir)
+	return r.portable(ctx, pipe{out: out}, `redis-cli save >&2 && cat "$1/dump.rdb"`, workDir)
 }
 
 // Client returns a client for the server.

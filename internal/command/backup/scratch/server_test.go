@@ -196,3 +196,26 @@ func TestScripts_AreValid(t *testing.T) {
 		require.NoError(t, err, string(out))
 	}
 }
+
+// Earlier releases have made all backups with Redis 8.
+func TestRedis_ValkeyTakesTheKeysOfANewerRedis(t *testing.T) {
+	empty := func(image string) *Redis {
+		r := &Redis{start(t, image)}
+		require.NoError(t, r.script(t.Context(), pipe{}, "mkdir -p $1/d/data-redis-1", workDir))
+		require.NoError(t, r.portable(t.Context(), pipe{}, redisScript, "copy", workDir+"/d", workDir))
+		return r
+	}
+	from, to, began := empty(images.Redis), empty("valkey-8"), time.Now()
+	require.NoError(t, from.script(t.Context(), pipe{}, `redis-cli set a 1; redis-cli sadd s x y; redis-cli hset h x 1
+		redis-cli rpush l 1 2; redis-cli zadd z 1 a; redis-cli xadd x 1-1 a b`))
+	data, err := backupformat.ReadRedis(t.Context(), from.Client())
+	require.NoError(t, err)
+	require.ErrorContains(t, backupformat.WriteRedis(t.Context(), to.Client(), data), "payload version")
+	data.ForOlder()
+	require.NoError(t, backupformat.WriteRedis(t.Context(), to.Client(), data))
+	saved, err := from.Count(t.Context(), began)
+	require.NoError(t, err)
+	restored, err := to.Count(t.Context(), began)
+	require.NoError(t, err)
+	require.Equal(t, saved, restored)
+}

@@ -19,7 +19,7 @@ func Create(ctx context.Context, admin *pgx.Conn, name, template, owner string) 
 	if template == "" {
 		_, err = admin.Exec(context.WithoutCancel(ctx), statement)
 	} else {
-		err = withoutConnections(ctx, admin, template, statement+" TEMPLATE "+quote(template))
+		err = withoutConnections(ctx, admin, statement+" TEMPLATE "+quote(template), template)
 	}
 	if err == nil {
 		_, err = admin.Exec(context.WithoutCancel(ctx), "REVOKE ALL ON DATABASE "+quote(name)+" FROM PUBLIC")
@@ -32,7 +32,7 @@ func Create(ctx context.Context, admin *pgx.Conn, name, template, owner string) 
 
 // withoutConnections runs a statement that needs a database without connections. The statement's lock keeps new ones
 // away, and waits some seconds for the others to end. They are ended meanwhile, by a second connection.
-func withoutConnections(ctx context.Context, admin *pgx.Conn, name, statement string) error {
+func withoutConnections(ctx context.Context, admin *pgx.Conn, statement string, names ...string) error {
 	ctx = context.WithoutCancel(ctx)
 	other, err := pgx.ConnectConfig(ctx, admin.Config())
 	if err != nil {
@@ -45,7 +45,7 @@ func withoutConnections(ctx context.Context, admin *pgx.Conn, name, statement st
 		done <- err
 	}()
 	for {
-		_, endErr := other.Exec(ctx, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1", name)
+		_, endErr := other.Exec(ctx, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ANY($1)", names)
 		select {
 		case err := <-done:
 			return err
@@ -82,7 +82,7 @@ func Replace(ctx context.Context, admin *pgx.Conn, name, template, owner string)
 
 // Rename renames a database. It ends its connections.
 func Rename(ctx context.Context, admin *pgx.Conn, from, to string) error {
-	err := withoutConnections(ctx, admin, from, "ALTER DATABASE "+quote(from)+" RENAME TO "+quote(to))
+	err := withoutConnections(ctx, admin, "ALTER DATABASE "+quote(from)+" RENAME TO "+quote(to), from)
 	if err != nil {
 		return fmt.Errorf("rename the database %s: %w", from, err)
 	}
@@ -102,7 +102,7 @@ func Exchange(ctx context.Context, admin *pgx.Conn, name, other, aside string) e
 	// PostgreSQL runs both statements in one transaction.
 	statements := "ALTER DATABASE " + quote(name) + " RENAME TO " + quote(aside) + ";" +
 		"ALTER DATABASE " + quote(other) + " RENAME TO " + quote(name)
-	if err := withoutConnections(ctx, admin, name, statements); err != nil {
+	if err := withoutConnections(ctx, admin, statements, name, other); err != nil { // workers of extensions
 		return fmt.Errorf("replace the database %s: %w", name, err)
 	}
 	return nil

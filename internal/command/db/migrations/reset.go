@@ -8,6 +8,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/db/databases"
 	"github.com/paws360/pawskind/internal/host/initdb"
 	"github.com/paws360/pawskind/internal/host/kube"
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/problem"
@@ -49,7 +50,11 @@ func (r *Reset) Run(ctx context.Context, out Output) error {
 	if err != nil {
 		return err
 	}
-	if scripts := initdb.New(r.Config, e); scripts != nil {
+	var inImage []string
+	if server := render.SavedServers(r.Config.ClusterData(), r.Config.Namespace).Postgres; server != nil {
+		inImage = server.Facts.Scripts
+	}
+	if scripts := initdb.New(r.Config, e, inImage); scripts != nil {
 		show := func(name string) { r.Notify("Running %s", name) }
 		leader, err := r.Leader(ctx, naming.Postgres)
 		if err != nil {

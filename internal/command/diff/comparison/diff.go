@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/mask"
 	"github.com/paws360/pawskind/internal/problem"
@@ -57,6 +58,9 @@ func (d Diff) Run(ctx context.Context, o Options) (none mask.Masked[Result], err
 	c, err := New(ctx, d.Workspace, o.Target, o.Mode)
 	if err != nil {
 		return none, err
+	}
+	for _, note := range render.ServerNotes(d.Config, d.Config.ClusterData()) { // the facts here are not the project's
+		d.User.Note("%s", note.Text)
 	}
 	if o.Follow {
 		if err := d.follow(ctx, c); err != nil {

@@ -3,12 +3,16 @@ package comparison
 import (
 	"context"
 	"encoding/json"
+	"strings"
 
+	"github.com/paws360/pawskind/internal/command/diff/sources"
 	"github.com/paws360/pawskind/internal/host/confined"
+	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/secrets"
 	"github.com/paws360/pawskind/internal/host/workspace"
+	"github.com/paws360/pawskind/internal/member/serverimage"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/drill"
 	"github.com/paws360/pawskind/internal/stack/parity"
@@ -61,7 +65,23 @@ func declaredFacts(w *workspace.Workspace) (*parity.Facts, error) {
 		return nil, err
 	}
 	facts := environment.Declared(full)
+	postgres, redis := render.PlanServers(w.Config, env, w.Config.ClusterData())
+	setVersion(&facts, "postgres.version", postgres.Release(), postgres.Source())
+	if strings.HasPrefix(redis.Title(), serverimage.Valkey) {
+		setVersion(&facts, "redis.version", sources.ValkeyCompatibility, redis.Source())
+	} else if redis.Own != nil || redis.Packages != images.DefaultRedis || redis.Saved != nil {
+		setVersion(&facts, "redis.version", redis.Release(), redis.Source())
+	}
 	return &facts, nil
+}
+
+// setVersion replaces the version of pawskind's default image. An empty one is known only after the first start.
+func setVersion(facts *parity.Facts, key, version, source string) {
+	if version == "" {
+		facts.Set(parity.Fact{Key: key, Source: source, Unread: "the image names no version, and has not run yet"})
+	} else if known, _ := facts.Get(key); known.Value != version {
+		facts.Set(parity.Fact{Key: key, Value: version, Source: source})
+	}
 }
 
 // addVariables adds the variables of the project's apps, which the cluster has only in Secrets, and the project's

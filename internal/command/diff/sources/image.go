@@ -72,8 +72,8 @@ func (i image) postgresVersion() string {
 	return version
 }
 
-// valkeyCompatibility is the version that each Valkey reports as redis_version.
-const valkeyCompatibility = "7.2.4"
+// ValkeyCompatibility is the version that each Valkey reports as redis_version.
+const ValkeyCompatibility = "7.2.4"
 
 // redisVersion returns the version of Redis in an image, or "" if the tag is the version of something else.
 func (i image) redisVersion() string {
@@ -81,7 +81,7 @@ func (i image) redisVersion() string {
 	case i.tag == "":
 		return ""
 	case i.name == "valkey", i.name == "valkey-sentinel":
-		return valkeyCompatibility
+		return ValkeyCompatibility
 	case slices.Contains([]string{"redis", "redis-sentinel", "redis-stack", "redis-stack-server"}, i.name):
 		return versionOf(i.tag)
 	}

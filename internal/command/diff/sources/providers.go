@@ -87,7 +87,7 @@ func (r resource) awsCache() (server, bool) {
 func (r resource) awsRedis() (server, bool) {
 	engine, _, state := r.attribute(r.body, "engine")
 	if engine == "valkey" {
-		r.target.Add("redis.version", valkeyCompatibility, r.at(r.body.SrcRange))
+		r.target.Add("redis.version", ValkeyCompatibility, r.at(r.body.SrcRange))
 	}
 	r.version("redis", "engine_version")
 	if at := r.at(r.body.SrcRange); !r.read("redis.tls", "transit_encryption_enabled") {

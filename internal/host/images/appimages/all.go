@@ -10,6 +10,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/images"
+	"github.com/paws360/pawskind/internal/host/images/servers"
 	"github.com/paws360/pawskind/internal/host/progress"
 	"github.com/paws360/pawskind/internal/host/render"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -66,6 +67,17 @@ func (a All) ensureApps(ctx context.Context, own *images.Builder, env *v1alpha1.
 	return builder.Ensure(ctx, env)
 }
 
+// ensureServers builds the missing images of PostgreSQL and Redis.
+func (a All) ensureServers(
+	ctx context.Context, own *images.Builder, env *v1alpha1.PawsEnvironment,
+) (render.Servers, error) {
+	grant, err := a.askToRead(ctx)
+	if err != nil {
+		return render.Servers{}, err
+	}
+	return servers.EnsureAll(ctx, servers.NewBuilder(a.Config, own.Engine, a.Progress, grant), a.Config, env)
+}
+
 // List returns pawskind's own images, and whether they exist.
 func (a All) List(ctx context.Context) ([]images.Status, error) {
 	own, err := a.own(ctx)
@@ -98,6 +110,9 @@ func (a All) Build(ctx context.Context, names []string, force bool) error {
 		}
 		env, err := a.desired(ctx)
 		if err != nil {
+			return err
+		}
+		if _, err := a.ensureServers(ctx, own, env); err != nil {
 			return err
 		}
 		if _, _, err := a.ensureApps(ctx, own, env); err != nil {
@@ -176,10 +191,15 @@ func (a All) Load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	refs, err := ensure(ctx, own, render.ImageNames(env), false)
+	refs, err := ensure(ctx, own, []string{images.Etcd, images.Manager}, false)
 	if err != nil {
 		return err
 	}
+	running, err := a.ensureServers(ctx, own, env)
+	if err != nil {
+		return err
+	}
+	maps.Copy(refs, running.Refs())
 	apps, missing, err := a.ensureApps(ctx, own, env)
 	if err != nil {
 		return err

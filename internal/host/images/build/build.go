@@ -32,6 +32,8 @@ type Builder struct {
 	Project string
 	// Grant says which folders and files the builds may read.
 	Grant consent.Grant
+	// NoRecipes is set if no recipe for a language can stand in for a Dockerfile.
+	NoRecipes bool
 
 	pulling sync.Mutex
 	// unanswered are the registries that did not answer.
@@ -47,6 +49,8 @@ type Image struct {
 	// User and Group are the numeric ones that the image runs as. They are never root. For an app with a container of
 	// its own they are those of its Compose file or image, and -1 if neither names any.
 	User, Group int64
+	// UserName is the image's own user, and Digest its name in a registry with its digest. Both can be empty.
+	UserName, Digest string
 	// Entrypoint, Command and HealthCheck are known only for an app with a container of its own.
 	Entrypoint, Command []string
 	HealthCheck         *HealthCheck

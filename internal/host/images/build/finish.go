@@ -22,6 +22,7 @@ const appUser = 10001
 type config struct {
 	ID           string `json:"Id"`
 	Architecture string
+	RepoDigests  []string
 	Config       struct {
 		User         string
 		WorkingDir   string

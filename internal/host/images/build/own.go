@@ -206,7 +206,7 @@ func (b *Builder) otherWays(o own, missing []base) []way {
 			o.app.Name, o.obstacle(missing))
 		ways = append(ways, w)
 	}
-	if folder, kind := shownBy(o.app.Path, o.sources, o.hasLanguage); kind != "" {
+	if folder, kind := shownBy(o.app.Path, o.sources, o.hasLanguage); kind != "" && !b.NoRecipes {
 		app := o.app
 		app.Path = folder
 		if w, err := b.recipe(app, kind); err == nil {

@@ -27,7 +27,7 @@ func (b *Builder) plain(ctx context.Context, app project.App, made string) (Imag
 	}
 	image := c.image(ref)
 	image.Entrypoint, image.Command, image.HealthCheck = c.Config.Entrypoint, c.Config.Cmd, c.Config.Healthcheck
-	image.User, image.Group = -1, -1
+	image.User, image.Group, image.UserName, image.Digest = -1, -1, c.Config.User, append(c.RepoDigests, "")[0]
 	wanted := cmp.Or(app.Container.User, c.Config.User) // kubelet would take the image's user without its group
 	if wanted == "" {
 		return image, nil

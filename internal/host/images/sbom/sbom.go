@@ -1,5 +1,5 @@
-// Package sbom lists the software in a container image: Debian packages, Go modules, packages of npm and
-// PyPI, and Maven artifacts. It writes the list as a CycloneDX document.
+// Package sbom lists the software in a container image: packages of Debian, conda, npm and PyPI, Go
+// modules, and Maven artifacts. It writes the list as a CycloneDX document.
 package sbom
 
 import (
@@ -17,6 +17,7 @@ import (
 // https://github.com/package-url/purl-spec, PURL-TYPES.
 const (
 	Debian  = "deb"
+	Conda   = "conda"
 	Go      = "golang"
 	NPM     = "npm"
 	Maven   = "maven"
@@ -97,8 +98,10 @@ func readerFor(name string, header *tar.Header) reader {
 	switch {
 	case name == "/etc/os-release" || name == "/usr/lib/os-release":
 		return readRelease
-	case name == "/var/lib/dpkg/status" || path.Dir(name) == "/var/lib/dpkg/status.d":
+	case name == "/var/lib/dpkg/status" || path.Dir(name) == "/var/lib/dpkg/status.d" || name == "/opt/pawskind/dpkg-status":
 		return readDebian
+	case path.Base(path.Dir(name)) == "conda-meta" && path.Ext(base) == ".json":
+		return readConda
 	case base == ".package-lock.json" || base == "package-lock.json":
 		return readLock
 	case base == "package.json" && strings.Contains(name, "/node_modules/"):

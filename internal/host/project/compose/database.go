@@ -23,7 +23,8 @@ func (r *reader) database(kind string) *project.Database {
 		return nil
 	}
 	first := r.replaced[kind][0]
-	return &project.Database{Service: first.Name, Version: first.version()}
+	own := r.clusters[slices.IndexFunc(r.clusters, func(c cluster) bool { return slices.Contains(c, first) })]
+	return &project.Database{Service: first.Name, Version: first.version(), Server: r.server(first, own.handMade())}
 }
 
 // etcd returns the replaced stores of Patroni, or nil.
@@ -71,7 +72,7 @@ func (r *reader) postgres() *project.Database {
 	if m.patroni != nil {
 		r.addPatroni(d, m)
 	} else {
-		d.Parameters = r.parameters(first)
+		d.Parameters = r.parameters(withBuiltCommand(first))
 	}
 	for _, c := range r.clusters {
 		if c[0] == m || c[0].kind != postgres {
@@ -228,7 +229,7 @@ func (r *reader) usedLogin() project.Login {
 var (
 	majorTag = regexp.MustCompile(`(?:^|-)v?(9\.\d|\d+)`)
 	// postgresTag matches the tags of extensions, which can begin with the extension's own version.
-	postgresTag = regexp.MustCompile(`(?:^|-)pg(\d+)`)
+	postgresTag = regexp.MustCompile(`(?:^|[-:])pg(\d+)`)
 )
 
 // majorVersion returns the major version in an image's tag, such as 16 of 16.4-alpine, pg16 or 0.8.0-pg16, and 9.6 of

@@ -85,10 +85,3 @@ func TestRedis_HasTheEventsOfSpringSession(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "Egx", stack.Redis.Parameters["notify-keyspace-events"])
 }
-
-func TestNotes_NameTheModulesOfRedis8(t *testing.T) {
-	require.Contains(t, notesOf(t, "services: {cache: {image: 'redis:8-alpine'}}"),
-		"cache has modules, such as JSON and search")
-	require.NotContains(t, notesOf(t, "services: {cache: {image: 'redis:7.4'}}"), "modules")
-	require.NotContains(t, notesOf(t, "services: {cache: {image: 'valkey/valkey:8'}}"), "modules")
-}

@@ -6,6 +6,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -249,7 +250,12 @@ var serverVersion = regexp.MustCompile(`(?:\bpostgresql[-/]?|\bpgsql-|\bspilo-|P
 func (m *member) version() string {
 	name := imageName(m.base)
 	if m.patroni == nil || databases[name] == postgres && !patroniImage.MatchString(name) {
-		return majorVersion(m.base)
+		version := majorVersion(m.base)
+		number, _ := strconv.ParseFloat(version, 64)
+		if m.kind == postgres && number < 9 || number > 30 || databases[name] == "" && !postgresTag.MatchString(m.base) {
+			return "" // the tag is a date, or has the version of an extension or a distribution
+		}
+		return version
 	}
 	for _, text := range []string{m.patroni.PostgreSQL.BinDir, m.base, m.dockerfile} {
 		if version := lastMatch(serverVersion, text); version != "" {

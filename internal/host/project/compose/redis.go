@@ -61,12 +61,6 @@ func (r *reader) redis() *project.Database {
 		d.Parameters[keyspaceEvents] = "Egx" // it sets that by itself, which apps may not, unless it is set
 	}
 	r.noteRedisSettings(servers[0].ServiceConfig, d.Parameters)
-	major, _, _ := strings.Cut(d.Version, ".")
-	if major >= "8" && len(major) == 1 && imageName(servers[0].Image) == "redis" {
-		r.note(r.lines.find(servers[0].Name, "image", ""),
-			"%[1]s has modules, such as JSON and search, that the highly available Redis lacks. "+
-				"If an app uses them: databases: {%[1]s: image} in pawskind.yaml", servers[0].Name)
-	}
 	return d
 }
 
@@ -131,7 +125,7 @@ var appliedRedisSettings = []string{"databases", keyspaceEvents, evictionPolicy}
 var ownRedisSettings = []string{
 	requirePass, "appendonly", "appendfsync", "save", "dir", "dbfilename", "bind", "port", "protected-mode", "loglevel",
 	"logfile", "daemonize", "masterauth", "replicaof", "slaveof", "tcp-keepalive", "supervised",
-	"pidfile", "include", "replica-announce-ip", "replica-announce-port", "repl-diskless-sync",
+	"pidfile", "include", "loadmodule", "replica-announce-ip", "replica-announce-port", "repl-diskless-sync",
 	"stop-writes-on-bgsave-error", "appendfilename", "replica-read-only", "slave-read-only", "replica-priority",
 	"repl-diskless-load", "min-replicas-to-write", "min-replicas-max-lag",
 }

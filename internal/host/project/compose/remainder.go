@@ -41,10 +41,9 @@ var (
 var (
 	// ownFolder matches where the images keep their data and logs.
 	ownFolder = regexp.MustCompile(`^/(var/lib/(postgres|redis|pgsql)|data|bitnami|var/log|home/postgres|tmp$|dev/shm$)`)
-	// plainLine matches the lines of a Dockerfile that add no behaviour.
-	plainLine = regexp.MustCompile(`^(FROM|ARG|ENV|LABEL|MAINTAINER|EXPOSE|VOLUME|USER|WORKDIR|HEALTHCHECK|STOPSIGNAL) |` +
-		`^RUN ((chmod|chown|mkdir) [^&;|]*(&& *)?)+$|^(COPY|ADD) .*docker-entrypoint-initdb\.d|` +
-		`^CMD \W*postgres\W*$|^(CMD|ENTRYPOINT) .*(redis|valkey)-server`)
+	// plainStart matches the commands of a Dockerfile that only start the server.
+	plainStart = regexp.MustCompile(`^CMD \W*(postgres\b|-c\b)|^ENTRYPOINT \W*[\w/]*docker-entrypoint\.sh\W*$|` +
+		`^(CMD|ENTRYPOINT) .*(redis|valkey)-server`)
 )
 
 // noteRemainder notes what the replaced servers say that has no effect on the environment's databases.
@@ -73,7 +72,7 @@ func (r *reader) noteRemainder() {
 			say("environment", "the variables", r.remainingVariables(m, used))
 			say("volumes", "the files at", remainingMounts(m, used))
 			if !c.handMade() { // its image only builds what the environment has
-				say("build", "these lines of its Dockerfile:", remainingLines(m, used))
+				say("build", "these lines of its Dockerfile:", remainingLines(m))
 			}
 		}
 	}
@@ -151,12 +150,12 @@ func remainingMounts(m *member, used string) (targets []string) {
 	})
 }
 
-func remainingLines(m *member, used string) (lines []string) {
+// remainingLines returns the lines of a server's Dockerfile that say how it starts. All others are in its image.
+func remainingLines(m *member) (lines []string) {
 	for _, in := range dockerfile.Instructions(m.dockerfile) {
 		words := strings.Fields(in.Name + " " + in.Text)
-		isUsed := (in.Name == "COPY" || in.Name == "ADD") && strings.Contains(used, path.Clean(words[len(words)-1]))
-		if !plainLine.MatchString(strings.Join(words, " ")) && !isUsed {
-			lines = append(lines, strings.Join(words[:min(len(words), 2)], " "))
+		if (in.Name == "CMD" || in.Name == "ENTRYPOINT") && !plainStart.MatchString(strings.Join(words, " ")) {
+			lines = append(lines, in.Name+" "+strings.Trim(append(words, "")[1], `[]",`))
 		}
 	}
 	return lines

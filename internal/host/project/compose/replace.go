@@ -1,8 +1,12 @@
 package compose
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // Databases decide how the databases of a Compose file run.
@@ -74,13 +78,18 @@ func (r *reader) assignRoles(databases Databases) {
 		s := r.project.Services[name]
 		if m := r.classify(s); m != nil {
 			r.members = append(r.members, m)
+		} else if product := lookalikes[imageName(BaseImage(s))]; product != "" && databases.Choices[name] != ownImage {
+			r.note(r.lines.service(name), "%s runs from its own image, not highly available: it is %s, not Redis or Valkey",
+				name, product)
 		} else if role(s) == "" && roleOfSettings(s) == postgres {
 			r.note(r.lines.find(s.Name, "command", ""),
 				"%s runs from its own image, not highly available: it has a command of its own", name)
 		}
 	}
 	clusters := findClusters(r.members)
-	slices.SortStableFunc(clusters, func(a, b cluster) int { return databases.rank(a) - databases.rank(b) })
+	slices.SortStableFunc(clusters, func(a, b cluster) int {
+		return cmp.Or(databases.rank(a)-databases.rank(b), r.ownUsers(b)-r.ownUsers(a))
+	})
 	for _, c := range clusters {
 		if !r.replaces(c, databases) {
 			continue
@@ -103,6 +112,24 @@ func (r *reader) assignRoles(databases Databases) {
 	}
 }
 
+// ownUsers counts the services that the project builds and that use a cluster. Other servers belong to tools or caches.
+func (r *reader) ownUsers(c cluster) (count int) {
+	for _, name := range r.names() {
+		s := r.project.Services[name]
+		if s.Build == nil && r.builderOf(s) == nil || r.member(name) != nil {
+			continue
+		}
+		settings := strings.Join(slices.Collect(maps.Values(r.environment(s))), "\n")
+		if slices.ContainsFunc(c, func(m *member) bool {
+			_, waits := s.DependsOn[m.Name]
+			return waits || mentions(settings, m.ServiceConfig)
+		}) {
+			count++
+		}
+	}
+	return count
+}
+
 // replaces reports whether the environment's database takes the place of a cluster, and notes why it does not.
 func (r *reader) replaces(c cluster, databases Databases) bool {
 	name, first := c[0].Name, r.replaced[c[0].kind]
@@ -112,6 +139,10 @@ func (r *reader) replaces(c cluster, databases Databases) bool {
 		subject = name + " and the other members of its cluster run from their own images"
 	}
 	switch choice := databases.choice(c); {
+	case choice == highlyAvailable && reason != "":
+		r.note(at, "%s is highly available, as %s says, but %s. To run it as the Compose file says: databases: {%[1]s: image}",
+			name, project.File, reason)
+		return true
 	case choice != "":
 		return choice == highlyAvailable
 	case isProvided(c[0].ServiceConfig):
@@ -125,11 +156,16 @@ func (r *reader) replaces(c cluster, databases Databases) bool {
 	case reason != "":
 		r.note(at, "%s, not highly available: %s", subject, reason)
 	case len(first) > 0:
-		r.note(at, "%s: %s is the highly available one", subject, first[0].Name)
+		r.note(at, "%s: %s is the highly available one. To swap them: databases: {%s: ha, %[2]s: image}",
+			subject, first[0].Name, name)
 	case databases.stored(name) == InOwnVolume:
 		r.note(at, "%s, because its data is there. To make it highly available, without that data: databases: {%s: ha}",
 			subject, name)
 	default:
+		if !c.handMade() && !knownImage(c[0].base) {
+			r.note(at, "%s is highly available with its own image, but without its entrypoint. If that sets up users or data: "+
+				"databases: {%[1]s: image}. If not: databases: {%[1]s: ha}", name)
+		}
 		return true
 	}
 	return false

@@ -24,10 +24,14 @@ const (
 var databases = map[string]string{
 	"postgres": postgres, "postgresql": postgres, "postgresql-repmgr": postgres, "postgis": postgres,
 	"pgvector": postgres, "timescaledb": postgres, "timescaledb-ha": postgres, "spilo": postgres, "patroni": postgres,
+	"paradedb": postgres, "pgvecto-rs": postgres, "vchord-postgres": postgres,
 	"redis": redis, "valkey": redis, "redis-stack": redis, "redis-stack-server": redis, "redis-sentinel": redis,
-	"redismod": redis,
-	"etcd":     etcd,
+	"redismod": redis, "valkey-bundle": redis,
+	"etcd": etcd,
 }
+
+// lookalikes are images of servers with the protocol of Redis that Sentinel does not run.
+var lookalikes = map[string]string{"keydb": "KeyDB", "dragonfly": "Dragonfly", "garnet": "Garnet", "kvrocks": "Kvrocks"}
 
 // imageName returns the last part of an image, without registry and tag.
 func imageName(image string) string {

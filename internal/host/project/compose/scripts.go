@@ -12,6 +12,7 @@ import (
 
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/member/serverimage"
 )
 
 // initFolder has the scripts that the official image runs when the data is new.
@@ -25,6 +26,7 @@ func (r *reader) addInitScripts(d *project.Database, s types.ServiceConfig) {
 	var scripts []script
 	var mounts []project.Volume
 	for _, v := range s.Volumes {
+		d.CoversScripts = d.CoversScripts || path.Clean(v.Target) == initFolder
 		if v.Type != types.VolumeTypeBind || !inInitFolder(v.Target) {
 			continue
 		}
@@ -42,7 +44,7 @@ func (r *reader) addInitScripts(d *project.Database, s types.ServiceConfig) {
 		case object.File != "":
 			scripts = append(scripts, scriptsAt(target, object.File)...)
 			mounts = append(mounts, project.Volume{Target: target, Source: object.File})
-		case isScript(path.Base(target)):
+		case serverimage.IsScript(path.Base(target)):
 			if d.InlineScripts == nil {
 				d.InlineScripts = map[string][]byte{}
 			}
@@ -105,7 +107,7 @@ func scriptsAt(target, source string) []script {
 	}
 	entries, err := os.ReadDir(source)
 	if err != nil {
-		if isScript(name) {
+		if serverimage.IsScript(name) {
 			return []script{{name, source}}
 		}
 		return nil
@@ -115,18 +117,9 @@ func scriptsAt(target, source string) []script {
 	}
 	var scripts []script
 	for _, e := range entries {
-		if !e.IsDir() && isScript(e.Name()) {
+		if !e.IsDir() && serverimage.IsScript(e.Name()) {
 			scripts = append(scripts, script{e.Name(), filepath.Join(source, e.Name())})
 		}
 	}
 	return scripts
-}
-
-func isScript(name string) bool {
-	if strings.HasPrefix(name, ".") { // such as the ._ files of macOS
-		return false
-	}
-	return slices.ContainsFunc([]string{".sql", ".sql.gz", ".sql.xz", ".sql.zst", ".sh"}, func(suffix string) bool {
-		return strings.HasSuffix(name, suffix)
-	})
 }

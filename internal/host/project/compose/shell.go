@@ -15,14 +15,7 @@ var scriptOption = regexp.MustCompile(`^-[a-z]*c$`)
 
 // redisWords returns the words that Redis gets. Only a shell expands them: the entrypoint of the image passes them on.
 func (r *reader) redisWords(s types.ServiceConfig) (words []string) {
-	command := slices.Concat(s.Entrypoint, s.Command)
-	if len(command) == 0 && s.Build != nil {
-		stage, _ := buildStage(s.Build)
-		command = []string{"-c", stage.Command}
-		if strings.HasPrefix(strings.TrimSpace(stage.Command), "[") {
-			command, _ = shellquote.Split(strings.NewReplacer("[", " ", "]", " ", ",", " ").Replace(stage.Command))
-		}
-	}
+	command := slices.Concat(s.Entrypoint, withBuiltCommand(s).Command)
 	if flags := s.Environment["REDIS_EXTRA_FLAGS"]; flags != nil && strings.Contains(s.Image, "bitnami") {
 		command = append(command, strings.Fields(*flags)...)
 	}
@@ -95,3 +88,21 @@ func (r *reader) expand(s types.ServiceConfig, match []string) string {
 	}
 	return value
 }
+
+// withBuiltCommand returns a service with the command of its Dockerfile, unless it has one of its own.
+func withBuiltCommand(s types.ServiceConfig) types.ServiceConfig {
+	if len(s.Entrypoint)+len(s.Command) > 0 || s.Build == nil {
+		return s
+	}
+	stage, _ := buildStage(s.Build)
+	s.Command = []string{"sh", "-c", stage.Command}
+	if strings.HasPrefix(strings.TrimSpace(stage.Command), "[") {
+		s.Command = nil
+		for _, word := range quotedWord.FindAllString(stage.Command, -1) {
+			s.Command = append(s.Command, strings.ReplaceAll(word[1:len(word)-1], `\"`, `"`))
+		}
+	}
+	return s
+}
+
+var quotedWord = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)

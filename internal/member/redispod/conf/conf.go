@@ -37,6 +37,8 @@ type Server struct {
 	MaxMemory string
 	// Password is the one with which it logs in at its master.
 	Password string
+	// Modules are those that it loads: each a path and its arguments.
+	Modules [][]string
 	// Users is the text that Users returns.
 	Users string
 	// Parameters are lines that override the others.
@@ -47,7 +49,7 @@ type Server struct {
 
 // File returns the text of redis.conf.
 func (s Server) File() string {
-	text := transport(s.TLS, naming.PortRedis) + render(s.settings()) + s.Users + s.Parameters
+	text := transport(s.TLS, naming.PortRedis) + render(s.settings()) + LoadModules(s.Modules) + s.Users + s.Parameters
 	if s.Master != "" {
 		text += fmt.Sprintf("replicaof %s %d\n", s.Master, naming.PortRedis)
 	}

@@ -20,7 +20,7 @@ import (
 // Server is a server or a Sentinel, and how to log in.
 type Server struct {
 	Address, User string
-	// Passwords returns the passwords to try in turn.
+	// Passwords returns the passwords to try in turn. If it is nil, the client does not log in.
 	Passwords func() []string
 	// TLS is nil if the server uses no TLS.
 	TLS *tls.Config
@@ -111,6 +111,9 @@ func (c *Client) connect(ctx context.Context) error {
 		conn = secured
 	}
 	c.conn, c.reader = conn, bufio.NewReaderSize(conn, 1024)
+	if c.server.Passwords == nil {
+		return nil
+	}
 	err = errors.New("there is no password for " + c.server.User)
 	for _, password := range c.server.Passwords() {
 		if _, err = c.send(ctx, []string{"AUTH", c.server.User, password}); !Refused(err) {

@@ -17,6 +17,8 @@ type MemberStatusApplyConfiguration struct {
 	Name *string `json:"name,omitempty"`
 	// Role is the member's role: leader, follower, learner, replica, master, sentinel, app.
 	Role *string `json:"role,omitempty"`
+	// Version is the product and the version that a server of PostgreSQL or Redis reports, such as "Valkey 8.1.1".
+	Version *string `json:"version,omitempty"`
 	// Health is the verdict.
 	Health *apiv1alpha1.Health `json:"health,omitempty"`
 	// Lag is the replication lag as a range: "<1s", "<5s" or ">=5s". pawskind health has the exact value.
@@ -52,6 +54,14 @@ func (b *MemberStatusApplyConfiguration) WithName(value string) *MemberStatusApp
 // If called multiple times, the Role field is set to the value of the last call.
 func (b *MemberStatusApplyConfiguration) WithRole(value string) *MemberStatusApplyConfiguration {
 	b.Role = &value
+	return b
+}
+
+// WithVersion sets the Version field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Version field is set to the value of the last call.
+func (b *MemberStatusApplyConfiguration) WithVersion(value string) *MemberStatusApplyConfiguration {
+	b.Version = &value
 	return b
 }
 

@@ -47,5 +47,5 @@ routes:
       nodePort: 30967
     port: 5001
     to: postgres-replicas
-# one names no version, so it is PostgreSQL 17. To choose another, add to pawskind.yaml: spec: {postgres: {version: "18"}}
+# one names no version, so it is PostgreSQL 17. To choose one, add to pawskind.yaml: spec: {postgres: {version: "17"}}
 # The Sentinels answer with host names that only apps and pawskind dev can resolve. Other programs on this machine use the port of Redis

@@ -5,35 +5,16 @@ apps:
       name: host.docker.internal
     restart: on-failure
     started:
-    - db
     - maps
   dependsOn:
-  - db
   - maps
+  - postgres
   health:
     livenessPath: process
     path: process
     readinessPath: process
   image: pawskind.invalid/web:local
   name: web
-  replicas: 1
-  resources:
-    requests:
-      cpu: 5m
-      memory: 32Mi
-- container:
-    hosts:
-    - address: host-gateway
-      name: host.docker.internal
-    restart: on-failure
-    revision: eb863b6b106e
-    variables: paws360-apps-env-db
-  health:
-    livenessPath: process
-    path: process
-    readinessPath: process
-  image: pawskind.invalid/db:local
-  name: db
   replicas: 1
   resources:
     requests:
@@ -58,10 +39,21 @@ apps:
       cpu: 5m
       memory: 32Mi
 postgres:
+  access: password
+  aliases:
+  - db
   expose:
     nodePort: 30432
-  replicas: 1
-  synchronousMode: "off"
+  locale: en_US.UTF-8
+  parameters:
+    shared_preload_libraries: pg_cron
+  users:
+  - database: postgres
+    name: postgres
+    passwordKey: COMPOSE_POSTGRES_PASSWORD
+    plaintext: true
+    superuser: true
+  version: "18"
 redis:
   expose:
     nodePort: 30379
@@ -69,5 +61,4 @@ redis:
   quorum: 1
   replicas: 1
   sentinels: 1
-# db runs from its own image, not highly available: its Dockerfile installs an extension
-# maps runs from its own image, not highly available: kartoza/postgis:18 can have more than the official image
+# maps runs from its own image: db is the highly available one. To swap them: databases: {maps: ha, db: image}

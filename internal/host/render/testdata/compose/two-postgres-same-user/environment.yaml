@@ -76,4 +76,4 @@ redis:
   quorum: 1
   replicas: 1
   sentinels: 1
-# stock-db runs from its own image: orders-db is the highly available one
+# stock-db runs from its own image: orders-db is the highly available one. To swap them: databases: {stock-db: ha, orders-db: image}
