@@ -64,7 +64,8 @@ func knowsNames(command string, hooks names.Hooks) bool {
 }
 
 // Environment returns the variables for a command that takes an app's place: those of the app, which keep their values
-// if the command's runtime can learn the names of the cluster.
+// if the command's runtime can learn the names of the cluster. It also returns the names that stay in the
+// variables, although they may be hosts.
 func Environment(
 	app map[string]string,
 	command string,
@@ -72,16 +73,16 @@ func Environment(
 	caFile string,
 	hosts []names.Host,
 	hooks names.Hooks,
-) []string {
+) (env []string, unclear []names.Unclear) {
 	own := map[string]string{}
 	for name, value := range app {
 		own[name] = strings.ReplaceAll(value, pods.TrustFile, caFile)
 	}
-	if !knowsNames(command, hooks) {
-		own = names.Replace(own, hosts)
-	}
 	delete(own, "HOME") // these are the container's
 	delete(own, "PATH")
+	if !knowsNames(command, hooks) {
+		own, unclear = names.Replace(own, hosts)
+	}
 	own["PORT"], own["SERVER_PORT"] = fmt.Sprint(port), fmt.Sprint(port)
 	for name, option := range map[string]string{"NODE_OPTIONS": hooks.NodeOptions, "JDK_JAVA_OPTIONS": hooks.JavaOptions} {
 		if option != "" {
@@ -92,11 +93,11 @@ func Environment(
 		own["JAVA_HOME"] = hooks.JavaHome
 		own["PATH"] = filepath.Join(hooks.JavaHome, "bin") + string(os.PathListSeparator) + os.Getenv("PATH")
 	}
-	env := os.Environ()
+	env = os.Environ()
 	for name, value := range own {
 		env = append(env, name+"="+value)
 	}
-	return env
+	return env, unclear
 }
 
 // FreePort returns a port that no program uses.

@@ -5,8 +5,6 @@ package names
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -46,42 +44,4 @@ func File(hosts []Host) string {
 		fmt.Fprintf(&b, "%s %s\n", h.Address, strings.Join(h.Names, " "))
 	}
 	return b.String()
-}
-
-// Replace replaces the names in the values of variables by addresses, for programs that cannot be told names. TLS then
-// verifies the certificate, but not the name.
-func Replace(env map[string]string, hosts []Host) map[string]string {
-	addresses := map[string]string{}
-	for _, h := range hosts {
-		for _, name := range h.Names {
-			addresses[name] = h.Address
-		}
-	}
-	names := slices.SortedFunc(maps.Keys(addresses), func(a, b string) int { // the longest first
-		return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b))
-	})
-	replaced := map[string]string{}
-	for key, value := range env {
-		for _, name := range names {
-			value = replaceHost(value, name, addresses[name])
-		}
-		replaced[key] = strings.ReplaceAll(value, "sslmode=verify-full", "sslmode=verify-ca")
-	}
-	return replaced
-}
-
-// replaceHost replaces a name where it is a host: the whole value, or with a port, or in a URL or a list of hosts.
-func replaceHost(value, name, address string) string {
-	if value == name {
-		return address
-	}
-	pattern := regexp.MustCompile(`(^|//|@|,)` + regexp.QuoteMeta(name) + `(:[0-9]+)?([^0-9]|$)`)
-	return pattern.ReplaceAllStringFunc(value, func(found string) string {
-		parts := pattern.FindStringSubmatch(found)
-		before, port, after := parts[1], parts[2], parts[3]
-		if after == "@" || port == "" && !slices.Contains([]string{"/", ",", ""}, after) || port == "" && before == "" {
-			return found // a user, or another word
-		}
-		return before + address + port + after
-	})
 }

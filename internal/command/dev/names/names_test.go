@@ -21,25 +21,6 @@ func hosts() []Host {
 	return Number(hosts, 0)
 }
 
-func TestReplace(t *testing.T) {
-	got := Replace(map[string]string{
-		"PGHOST":       "patroni-leader",
-		"DATABASE_URL": "postgres://db:secret@db:5432/db?sslmode=verify-full",
-		"JDBC":         "jdbc:postgresql://patroni-1.patroni.shop.svc:5432,db:5432/shop",
-		"CACHE":        "cache:6379",
-		"TYPE":         "db-cache",
-		"PATH":         "/usr/cache/bin",
-	}, hosts())
-	require.Equal(t, map[string]string{
-		"PGHOST":       "127.77.0.2",
-		"DATABASE_URL": "postgres://db:secret@127.77.0.2:5432/db?sslmode=verify-ca",
-		"JDBC":         "jdbc:postgresql://127.77.0.1:5432,127.77.0.2:5432/shop",
-		"CACHE":        "127.77.0.3:6379",
-		"TYPE":         "db-cache",
-		"PATH":         "/usr/cache/bin",
-	}, got)
-}
-
 func TestNodeHook_ResolvesNames(t *testing.T) {
 	if _, err := exec.LookPath("node"); err != nil {
 		need.Missing(t, "node is not installed")

@@ -3,6 +3,8 @@ package session
 import (
 	"context"
 	"fmt"
+	"regexp"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -64,4 +66,21 @@ func full(name, namespace string) []string {
 		list = append(list, name+"."+namespace+suffix)
 	}
 	return list
+}
+
+// noteUnclear names the variables that keep the name of a server, with the address to use if it is meant as a host. It
+// leaves out those that the user's command sets.
+func (s *Session) noteUnclear(app string, unclear []names.Unclear) {
+	command, example := strings.Join(s.Command, " "), ""
+	for _, u := range unclear {
+		if regexp.MustCompile(`\b` + regexp.QuoteMeta(u.Variable) + `=`).MatchString(command) {
+			continue
+		}
+		s.say(app, "%s is unchanged. If %s is a host there, this program needs the address %s instead.",
+			u.Variable, u.Name, u.Address)
+		example = u.Variable
+	}
+	if example != "" {
+		s.say(app, "To set a variable here: pawskind dev %s -- env %s=VALUE COMMAND", app, example)
+	}
 }

@@ -167,7 +167,9 @@ func (s *Session) runApp(ctx context.Context, app App, place *dev.Place) error {
 		failed := problem.New(problem.DevFailed, "cannot run %s on this machine", app.Name).Because(err)
 		return problem.OrInterrupted(ctx, failed)
 	}
-	process.Env = dev.Environment(variables, process.Args[0], app.port, s.Config.CAFile(), s.hosts, s.hooks)
+	env, unclear := dev.Environment(variables, process.Args[0], app.port, s.Config.CAFile(), s.hosts, s.hooks)
+	process.Env = env
+	s.noteUnclear(app.Name, unclear)
 	s.say(app.Name, "Starting on this machine. Its pods serve until it is ready.")
 	go s.awaitPlace(ctx, place)
 	err = process.Run(ctx)
