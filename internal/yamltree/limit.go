@@ -14,7 +14,8 @@ const (
 	maxAliased = 100_000
 )
 
-// Unmarshal is yaml.Unmarshal for a file of a user. It refuses one beyond the limits.
+// Unmarshal is yaml.Unmarshal for a file of a user. It refuses one beyond the limits, and one whose structure a
+// no-break space changes.
 func Unmarshal(content []byte, into any) error {
 	var document yaml.Node
 	if err := CheckSize(content); err != nil {
@@ -25,6 +26,9 @@ func Unmarshal(content []byte, into any) error {
 	}
 	if err := Check(&document); err != nil {
 		return err
+	}
+	if line := misreadLine(&document); line > 0 {
+		return noBreakError(line)
 	}
 	if node, isNode := into.(*yaml.Node); isNode {
 		*node = document
