@@ -282,8 +282,19 @@ func (r Rule) normal(value string) string {
 	if value == "0" && r.Zero != "" {
 		return r.Type.normal(r.Zero, r.Unit)
 	}
-	return value
+	return cmp.Or(synonyms[r.Fact][value], value)
 }
+
+// synonyms are the values that PostgreSQL maps to another one, by facts.
+var synonyms = map[string]map[string]string{
+	"postgres.setting.wal_level":           {"hot_standby": "replica", "archive": "replica"},
+	"postgres.setting.password_encryption": {"on": "md5", "true": "md5", "yes": "md5", "1": "md5"}, // until version 13
+	"postgres.setting.synchronous_commit":  switches,
+	"postgres.setting.archive_mode":        switches,
+}
+
+// switches are the other spellings of on and off in settings that also have further values.
+var switches = map[string]string{"true": "on", "yes": "on", "1": "on", "false": "off", "no": "off", "0": "off"}
 
 // Explain returns one fact on both sides, also if it does not differ.
 func Explain(here, target *Facts, rule Rule) Finding {

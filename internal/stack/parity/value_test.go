@@ -41,6 +41,21 @@ func TestNormal(t *testing.T) {
 	}
 }
 
+// Source: the tables of options in PostgreSQL's xlogdesc.c, xlog.c and guc_tables.c.
+func TestEqual_KnowsTheSynonymsOfPostgres(t *testing.T) {
+	rules := BuiltIn()
+	for _, c := range [][4]string{ // the setting, two equal values and another one
+		{"wal_level", "replica", "hot_standby", "logical"},
+		{"wal_level", "Archive", "replica", "minimal"},
+		{"synchronous_commit", "on", "true", "remote_apply"},
+		{"archive_mode", "off", "no", "always"},
+		{"password_encryption", "md5", "on", "scram-sha-256"},
+	} {
+		require.True(t, rules.Equal("postgres.setting."+c[0], c[1], c[2]), c)
+		require.False(t, rules.Equal("postgres.setting."+c[0], c[2], c[3]), c)
+	}
+}
+
 func TestVersionDistance(t *testing.T) {
 	for _, c := range []struct {
 		component, a, b string
