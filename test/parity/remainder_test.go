@@ -4,6 +4,8 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -131,4 +133,62 @@ func TestDiff_HasNoTickBesideACriticalDifference(t *testing.T) {
 func TestDiff_SaysThatNoFileDescribesADatabase(t *testing.T) {
 	r := report(t, files{"staging/a.yaml": deployment("{name: order-api}", "{image: web}")})
 	require.Equal(t, []parity.Unread{{Source: "staging", Reason: "no file describes its PostgreSQL"}}, r.Unread)
+}
+
+// Source: PostgreSQL, "Parameter Interaction via SQL", and the entrypoint of its official image.
+func TestDiff_NamesInitScriptsThatChangeSettings(t *testing.T) {
+	server := func(image, mount string) files {
+		return files{"compose.staging.yaml": strings.Replace(same, "{image: 'postgres:17'}",
+			"{image: '"+image+"', volumes: ['"+mount+":/docker-entrypoint-initdb.d']}", 1)}
+	}
+	base := server("postgres:17", "./db")
+	for _, c := range [][3]string{
+		{"a.sql", "ALTER DATABASE shop SET work_mem = '1GB';", "db/a.sql changes settings with ALTER DATABASE"},
+		{"a.sql", "alter role web in database shop\n  set lock_timeout to 5;", "with ALTER ROLE"},
+		{"a.sql", "alter  system set fsync = off;", "with ALTER SYSTEM"},
+		{"a.sh", `psql -c "ALTER USER $NAME SET jit = off"`, "db/a.sh changes settings with ALTER USER"},
+		{"a.sh", "echo 'jit = off' >> $PGDATA/postgresql.conf", "in postgresql.conf"},
+		{"a.sql.gz", "", "db/a.sql.gz runs when the data is created"},
+	} {
+		r := report(t, base, files{"db/" + c[0]: c[1]})
+		require.False(t, r.Passed || r.Matches(), c[1])
+		require.Contains(t, r.Unread[0].Reason, c[2])
+	}
+	harmless := files{
+		"db/a.sql": "ALTER ROLE web LOGIN; ALTER TABLE a ALTER b SET NOT NULL;", "db/notes.txt": "ALTER SYSTEM",
+		"db/b.sh": "psql -c 'ALTER USER web LOGIN'\nset -e\n",
+	}
+	require.True(t, report(t, base, harmless).Matches())
+	require.Contains(t, report(t, server("postgres:17", "./missing")).Unread[0].Reason, "missing runs when")
+	require.Contains(t, report(t, server("example/postgres:17", "./db"), harmless).Unread[0].Reason, "settings of its own")
+}
+
+func TestDiff_NamesInitScriptsOfOperators(t *testing.T) {
+	const cloudNative = "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec: {bootstrap: {initdb: "
+	for want, object := range map[string]string{
+		"postInitSQL changes settings": cloudNative + "{postInitSQL: [ALTER ROLE web SET jit = off]}}}",
+		"scripts of postInitSQLRefs":   cloudNative + "{postInitSQLRefs: {secretRefs: [{name: a, key: b}]}}}}",
+		"script of databaseInitSQL": "apiVersion: postgres-operator.crunchydata.com/v1beta1\nkind: PostgresCluster\n" +
+			"spec: {databaseInitSQL: {name: a, key: b}}",
+	} {
+		r := report(t, files{"staging/db.yaml": object + "\nmetadata: {name: db}"})
+		require.Contains(t, r.Unread[0].Reason, want)
+		require.True(t, r.Open())
+	}
+}
+
+func TestDiff_DoubtsRedisBehindAnUnknownVariable(t *testing.T) {
+	here := files{"pawskind.yaml": "name: sample\nprofile: fast\ncompose: local.yml\n", "local.yml": staging +
+		"    environment: {JOBS: 'redis://store/1', SESSIONS: store, MAIL: smtp}\n  store: {image: 'redis:8'}\n"}
+	for variables, isAbsent := range map[string]bool{
+		"JOBS: '${JOBS}'": false, "SESSIONS: '${HOST}'": false, "JOBS: null": false, "SESSIONS: 'a.internal:6379'": false,
+		"JOBS: 'amqp://${HOST}'": true, "MAIL: '${MAIL}'": true,
+	} {
+		r := report(t, here, files{"staging/compose.yaml": staging + "    environment: {" + variables + "}"})
+		require.Equal(t, isAbsent, strings.Contains(strings.Join(r.Notes, "\n"), "redis"), variables)
+		require.Equal(t, !isAbsent, slices.Contains(r.Unknown, "redis.members"), variables)
+	}
+	secret := "{image: web, env: [{name: JOBS, valueFrom: {secretKeyRef: {name: a, key: b}}}]}"
+	r := report(t, here, files{"staging/a.yaml": deployment("{name: order-api}", secret)})
+	require.Contains(t, r.Unread, parity.Unread{Source: "staging", Reason: "no file describes its Redis"})
 }

@@ -58,8 +58,7 @@ func withoutAccepted(target *Facts, entries []Acceptance, now time.Time) (*Facts
 		}
 	}
 	if len(rest.Unread) > 0 && !rest.Describes("redis") {
-		isRedis := func(component string) bool { return component == "redis" || component == "sentinel" }
-		rest.Absent = slices.DeleteFunc(slices.Clone(rest.Absent), isRedis)
+		rest.DoubtRedis()
 	}
 	return &rest, slices.DeleteFunc(slices.Clone(entries), isFile), notes
 }

@@ -140,6 +140,26 @@ func (f *Facts) SetAbsent(name string) {
 	}
 }
 
+// DoubtRedis makes Redis unknown if it was recorded as absent.
+func (f *Facts) DoubtRedis() {
+	isRedis := func(component string) bool { return component == "redis" || component == "sentinel" }
+	f.Absent = slices.DeleteFunc(slices.Clone(f.Absent), isRedis)
+}
+
+// Hides reports whether the environment sets a variable to a value that is not known, not even its URL scheme.
+func (f *Facts) Hides(variable string) bool {
+	isUnknown := func(value string) bool {
+		scheme, _, _ := strings.Cut(value, "://")
+		return placeholder.MatchString(scheme)
+	}
+	if value := f.values[variable]; slices.Contains(f.Secrets, variable) && (value == "" || isUnknown(value)) {
+		return true
+	}
+	return slices.ContainsFunc(f.Facts, func(fact Fact) bool {
+		return strings.HasSuffix("."+fact.Key, ".env."+variable) && (fact.Unread != "" || isUnknown(fact.Value))
+	})
+}
+
 // Merge adds what another source says. Values of f win.
 func (f *Facts) Merge(other Facts) {
 	for _, fact := range other.Facts {

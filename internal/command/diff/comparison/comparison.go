@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/paws360/pawskind/internal/command/diff/sources"
 	"github.com/paws360/pawskind/internal/host/confined"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/workspace"
@@ -58,7 +59,23 @@ func New(ctx context.Context, w *workspace.Workspace, name, mode string) (*Compa
 	}
 	hide := w.Mask()
 	target.LearnSecrets(hide)
+	if hidesRedis(&target, w.Config.Stack) {
+		target.DoubtRedis()
+	}
 	return &Comparison{target, rules, location, w, hide}, nil
+}
+
+// hidesRedis reports whether a variable that leads to Redis here has an unknown value in the target.
+func hidesRedis(target *parity.Facts, stack project.Stack) bool {
+	hosts := stack.HostsOf("redis")
+	for _, app := range stack.Apps {
+		for name, value := range app.Env {
+			if sources.NamesRedis(value, hosts...) && target.Hides(name) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // ReadRules returns the rules of pawskind and of the project.

@@ -146,8 +146,8 @@ func (l location) readEnvironment(w *workload, p *compose.Project, s types.Servi
 // maxConfigFile is the size from which a file is no configuration.
 const maxConfigFile = 1 << 20
 
-// mountedFiles returns the configuration files at a path: the file itself, or those of the folder. target is where the
-// container has them.
+// mountedFiles returns the configuration files and init scripts at a path: the file itself, or those of the folder.
+// target is where the container has them.
 func mountedFiles(root, source, target string) []file {
 	paths := []string{source}
 	folder := target
@@ -158,21 +158,21 @@ func mountedFiles(root, source, target string) []file {
 	}
 	var found []file
 	for _, name := range paths {
-		if !slices.Contains([]string{".conf", ".yml", ".yaml", ".sql", ".ini"}, filepath.Ext(name)) {
+		base := filepath.Base(name)
+		if name == source {
+			base = path.Base(target) // the server reads it under this name
+		}
+		f := file{name: base, path: path.Join(folder, base), source: relative(root, name), skipped: true}
+		if !f.isInitScript() && !slices.Contains([]string{".conf", ".yml", ".yaml", ".sql", ".ini"}, filepath.Ext(name)) {
 			continue
 		}
 		info, err := os.Stat(name)
-		if err != nil || !info.Mode().IsRegular() || info.Size() > maxConfigFile {
-			continue
+		if err == nil && info.Mode().IsRegular() && info.Size() <= maxConfigFile && !compressed.MatchString(base) {
+			content, err := readFile(name)
+			f.text, f.skipped = string(content), err != nil
 		}
-		if content, err := readFile(name); err == nil {
-			base := filepath.Base(name)
-			if len(paths) == 1 && name == source {
-				base = path.Base(target) // the server reads it under this name
-			}
-			found = append(found, file{
-				name: base, path: path.Join(folder, base), text: string(content), source: relative(root, name),
-			})
+		if !f.skipped || f.isInitScript() {
+			found = append(found, f)
 		}
 	}
 	return found

@@ -69,6 +69,7 @@ func (c cluster) cloudNativePG(o object) {
 		t.parameters(o, o.get("spec", "postgresql", "parameters"))
 		t.cloudNativeLibraries(o)
 		t.initdb(file{source: o.source}, o.get("spec", "bootstrap", "initdb"))
+		t.missInitSQL(o, o.get("spec", "bootstrap", "initdb"))
 		synchronous := o.get("spec", "postgresql", "synchronous", "number")
 		if synchronous == nil {
 			synchronous = o.get("spec", "minSyncReplicas")
@@ -139,6 +140,9 @@ func (c cluster) crunchy(o object) {
 		f := file{source: o.source}
 		for key, value := range yamltree.Pairs(o.get("spec", "patroni", "dynamicConfiguration")) {
 			t.patroniKey(f, key, value)
+		}
+		if script := o.get("spec", "databaseInitSQL"); script != nil {
+			t.Miss(o.at(script), "settings of postgres: the script of databaseInitSQL can change settings")
 		}
 		t.field(o, "patroni.ttl", "spec", "patroni", "leaderLeaseDurationSeconds")
 		t.field(o, "patroni.loop_wait", "spec", "patroni", "syncPeriodSeconds")

@@ -100,6 +100,14 @@ func (t *target) finish() parity.Facts {
 	return t.Facts
 }
 
+var redisWord = regexp.MustCompile(`(?i)redis|valkey|\b2?6379\b`)
+
+// NamesRedis reports whether a text has the name of Redis, one of its ports, or one of these hosts.
+func NamesRedis(text string, hosts ...string) bool {
+	isMentioned := func(host string) bool { return mentions(text, host) }
+	return redisWord.MatchString(text) || slices.ContainsFunc(hosts, isMentioned)
+}
+
 // setAbsent records databases that the target does not have: no server runs them, and no application names one.
 func (t *target) setAbsent() {
 	if len(t.Unread) > 0 {
@@ -110,7 +118,7 @@ func (t *target) setAbsent() {
 	isRead := !slices.ContainsFunc(t.Facts.Facts, func(f parity.Fact) bool {
 		return strings.HasSuffix(f.Key, ".present") && !slices.Contains(t.Complete, parity.Component(f.Key))
 	})
-	if !t.Describes("redis") && hasApp && isRead && !strings.Contains(text, "redis") && !strings.Contains(text, "valkey") {
+	if !t.Describes("redis") && hasApp && isRead && !NamesRedis(text) {
 		t.SetAbsent("redis")
 		t.SetAbsent("sentinel")
 	}

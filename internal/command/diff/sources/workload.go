@@ -53,6 +53,8 @@ type file struct {
 	path string
 	// lines are the lines of the source that a rendered text comes from.
 	lines []int
+	// skipped is set for an init script whose text is not known: it is compressed, too large or not in the project.
+	skipped bool
 }
 
 func (f file) at(line int) string {
@@ -83,6 +85,9 @@ func (w workload) configurations() []file {
 	command := strings.Join(w.command, " ")
 	var named, usual []file
 	for _, f := range w.files {
+		if f.isInitScript() {
+			continue
+		}
 		if strings.Contains(command, f.name) {
 			named = append(named, f)
 		} else if f.path == "" || usedByDefault.MatchString(f.path) || w.built || !parseImage(w.image).isPublished() {
@@ -123,8 +128,14 @@ func (w workload) hidden(component string) string {
 		return "the image " + w.image + " can have settings of its own"
 	}
 	for _, f := range w.files {
-		if strings.HasPrefix(f.path, "/docker-entrypoint-initdb.d") && strings.Contains(f.text, "ALTER SYSTEM") {
-			return f.source + " changes settings with ALTER SYSTEM"
+		if !strings.HasPrefix(f.path, initFolder) {
+			continue
+		}
+		if f.skipped {
+			return f.source + " runs when the data is created, and can change settings"
+		}
+		if reason := changesSettings(f.text); reason != "" {
+			return f.source + " " + reason
 		}
 	}
 	return ""
