@@ -101,7 +101,10 @@ func (t artifactStep) claim(target, name string) error {
 // find returns the files of the input path, sorted, and the folder that the paths in the artifact
 // are relative to: the given folder, or the common parent of all given paths.
 func (t artifactStep) find(hidden bool) (files []string, root string, err error) {
-	patterns := t.machine.patterns(lines(t.with["path"]))
+	patterns, err := t.machine.patterns(lines(t.with["path"]))
+	if err != nil {
+		return nil, "", err
+	}
 	for _, p := range patterns {
 		if strings.HasPrefix(p, "!") {
 			continue

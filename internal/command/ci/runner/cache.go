@@ -152,6 +152,10 @@ func (t cacheStep) save(context.Context) error {
 		return nil
 	}
 	found, err := t.machine.paths(e.Paths)
+	if errors.Is(err, errDots) { // the real action only warns
+		t.out.warn("nothing was cached: %s", err)
+		return nil
+	}
 	if err == nil && len(found) == 0 {
 		t.out.warn("nothing was cached: none of the paths exists")
 		return nil

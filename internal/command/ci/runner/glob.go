@@ -3,6 +3,7 @@ package runner
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -15,17 +16,23 @@ import (
 	"github.com/paws360/pawskind/internal/budget"
 )
 
-// patterns returns globs with absolute paths. A glob after ! excludes files.
-func (m *machine) patterns(list []string) []string {
+var errDots = errors.New("GitHub refuses a pattern with .. or with . after its start; write the path without them")
+
+// patterns returns globs with absolute paths. A glob after ! excludes files. Like GitHub's library for globs, it
+// refuses a segment .., and a segment . that is not the first.
+func (m *machine) patterns(list []string) ([]string, error) {
 	var all []string
 	for _, p := range list {
 		plain, not := strings.CutPrefix(p, "!")
+		if segments := strings.Split(plain, "/"); slices.Contains(segments, "..") || slices.Contains(segments[1:], ".") {
+			return nil, fmt.Errorf("%s: %w", plain, errDots)
+		}
 		if plain = filepath.Clean(m.resolve(plain)); not {
 			plain = "!" + plain
 		}
 		all = append(all, plain)
 	}
-	return all
+	return all, nil
 }
 
 // files returns the regular files below a folder that match the patterns, in the order of their
@@ -47,7 +54,10 @@ func (m *machine) files(folder string, patterns []string, hidden bool) ([]string
 
 // paths returns the files and folders that match the patterns of a cache. A folder contains all that is in it.
 func (m *machine) paths(patterns []string) ([]string, error) {
-	patterns = m.patterns(patterns)
+	patterns, err := m.patterns(patterns)
+	if err != nil {
+		return nil, err
+	}
 	var all []string
 	for _, p := range patterns {
 		if strings.HasPrefix(p, "!") {
@@ -117,7 +127,11 @@ func match(pattern, name string) bool {
 func (m *machine) hashFiles(arguments []string) (string, error) {
 	patterns := lines(strings.Join(arguments, "\n"))
 	patterns = slices.DeleteFunc(patterns, func(p string) bool { return p == "--follow-symbolic-links" })
-	names, err := m.files(m.workspace(), m.patterns(patterns), true)
+	patterns, err := m.patterns(patterns)
+	if err != nil {
+		return "", err
+	}
+	names, err := m.files(m.workspace(), patterns, true)
 	if err != nil || len(names) == 0 {
 		return "", err
 	}

@@ -53,11 +53,22 @@ func (b *builder) call(caller ci.Job) ([]ci.Job, error) {
 	if more != "" {
 		return nil, b.invalid(line, "%s calls %s, which requests the permission %s and is allowed less", b.id, name, more)
 	}
-	caller.Work.(*Leg).Call = call
 	called := *b.file
 	called.Source, called.allowed, called.depth = source, allowed, b.depth+1
 	called.caller, called.prefix = &caller, caller.Key+" / "
 	called.known = map[string]any{"needs": expression.Later, "inputs": inputs}
+	called.held = slices.Concat(b.held, []string{caller.Concurrency})
+	whole := &builder{file: &called, node: source.root, env: called.env()}
+	group, _ := whole.concurrency()
+	if whole.err != nil && !isLater(whole.err) {
+		return nil, whole.err
+	}
+	if called.holds(group) {
+		whole.notHere(&caller, "concurrency", "GitHub cancels %s: its caller holds the same group %s", caller.Key, group)
+		return []ci.Job{caller}, nil
+	}
+	called.held = append(called.held, group)
+	caller.Work.(*Leg).Call = call
 	if b.caller == nil {
 		called.permissions(called.root)
 	}

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v3"
 
@@ -29,6 +31,8 @@ type file struct {
 	depth int
 	// allowed are the permissions of the caller, or nil if they are not known.
 	allowed *yaml.Node
+	// held are the concurrency groups of the workflow, and of the jobs and workflows that call it.
+	held []string
 	// legs has the legs of the jobs that were read already.
 	legs map[string][]ci.Job
 }
@@ -136,4 +140,10 @@ func (b *builder) concurrency() (group string, cancel bool) {
 		return expression.String(settings["group"]), expression.Truthy(settings["cancel-in-progress"])
 	}
 	return expression.String(value), false
+}
+
+// holds reports whether the workflow or one of its callers holds a concurrency group. GitHub cancels a job or a call
+// that needs such a group, because it would wait forever.
+func (f *file) holds(group string) bool {
+	return group != "" && slices.ContainsFunc(f.held, func(held string) bool { return strings.EqualFold(held, group) })
 }

@@ -163,7 +163,7 @@ func (b *builder) bounds(job *ci.Job) {
 	job.ContinueOnError = expression.Truthy(b.setting("continue-on-error"))
 	job.Timeout = time.Duration(positive(b.setting("timeout-minutes")) * float64(time.Minute))
 	job.Concurrency, _ = b.concurrency()
-	if job.Concurrency != "" && strings.EqualFold(job.Concurrency, b.plan.Concurrency) {
+	if b.holds(job.Concurrency) {
 		b.notHere(job, "concurrency", "GitHub cancels %s: its own workflow holds the group %s", job.Key, job.Concurrency)
 	}
 }

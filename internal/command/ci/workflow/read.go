@@ -136,6 +136,7 @@ func read(b *budget.Budget, repo, name string, o Options) (*ci.Plan, error) {
 	if whole.err != nil && !isLater(whole.err) { // it depends on an input that is not given
 		return nil, whole.err
 	}
+	f.held = []string{plan.Concurrency}
 	plan.Jobs, err = f.read()
 	return plan, err
 }
