@@ -39,7 +39,7 @@ var appKeys = map[string]string{
 	"drill":      "URL path that needs the databases; drills request it",
 	"entrypoint": "replaces the entrypoint of the image",
 	"env":        "environment variables; $(NAME) refers to those of the dependencies",
-	"health":     "URL path of the health check; without it, the port only has to accept connections",
+	"health":     "URL path of the health check, or process for a worker; without it, the port has to accept connections",
 	"hostPort":   "port on this machine",
 	"image":      "an image to run, instead of a build",
 	"kind":       "how the image is built; detected if left out",

@@ -63,6 +63,9 @@ func appSpec(a project.App, stack project.Stack, root string) v1alpha1.AppSpec {
 // addDefaults gives an app with the strict preset the port, the probes, the variables and the limits of its kind.
 func addDefaults(spec *v1alpha1.AppSpec, a project.App, stack project.Stack) {
 	health, liveness := cmp.Or(a.Health, app.HealthTCP), cmp.Or(a.Liveness, app.HealthTCP)
+	if a.Health == app.HealthProcess {
+		liveness = cmp.Or(a.Liveness, app.HealthProcess)
+	}
 	if a.Once || a.Port == 0 && a.HostPort == 0 && a.Health == "" && a.Kind == project.KindDockerfile {
 		// A worker. If its image exposes a port after all, this is corrected once the image is there.
 		health, liveness = app.HealthProcess, app.HealthProcess

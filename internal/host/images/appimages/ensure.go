@@ -81,7 +81,7 @@ func (b *Builder) ensureOne(ctx context.Context, spec *v1alpha1.AppSpec) (string
 	spec.Image, spec.User = image.Ref, image.User
 	if app.Port == 0 && len(image.Ports) > 0 {
 		spec.Port = int32(image.Ports[0])
-		if spec.Health.Path == apphealth.HealthProcess {
+		if spec.Health.Path == apphealth.HealthProcess && app.Health != apphealth.HealthProcess {
 			tcp := apphealth.HealthTCP
 			spec.Health.Path, spec.Health.ReadinessPath, spec.Health.LivenessPath = tcp, tcp, tcp
 		}
