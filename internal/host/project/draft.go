@@ -116,10 +116,13 @@ func (d Draft) app(a DraftApp) []string {
 	for _, field := range []struct {
 		key    string
 		values []string
-	}{{"command", a.Command}, {"dependsOn", a.DependsOn}, {"secrets", a.Secrets}} {
+	}{{"entrypoint", a.Entrypoint}, {"command", a.Command}, {"dependsOn", a.DependsOn}, {"secrets", a.Secrets}} {
 		if len(field.values) > 0 {
-			add(field.key, "["+strings.Join(field.values, ", ")+"]")
+			add(field.key, sequence(field.values))
 		}
+	}
+	if a.Once {
+		add("once", "true")
 	}
 	if len(a.Env) > 0 {
 		add("env", "")
@@ -139,10 +142,21 @@ func (d Draft) relative(path string) string {
 	return filepath.ToSlash(relative)
 }
 
-// quote returns a text as YAML, in quotes only if it needs them.
+// sequence returns texts as a YAML sequence on one line.
+func sequence(texts []string) string {
+	quoted := make([]string, len(texts))
+	for i, text := range texts {
+		if quoted[i] = quote(text); strings.ContainsAny(text, ",[]{}?") {
+			quoted[i] = strconv.Quote(text)
+		}
+	}
+	return "[" + strings.Join(quoted, ", ") + "]"
+}
+
+// quote returns a text as one line of YAML, in quotes only if it needs them.
 func quote(text string) string {
 	content, err := yaml.Marshal(text)
-	if err != nil {
+	if err != nil || strings.Count(string(content), "\n") > 1 {
 		return strconv.Quote(text)
 	}
 	return strings.TrimSpace(string(content))

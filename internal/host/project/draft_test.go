@@ -40,3 +40,17 @@ func TestDraft_Render(t *testing.T) {
 		})
 	}
 }
+
+func TestDraft_RenderKeepsCommandsAndValues(t *testing.T) {
+	root := t.TempDir()
+	worker := App{
+		Name: "worker", Path: root, Once: true, Entrypoint: []string{"sh", "-c"},
+		Command: []string{"work -q a,b -c ${N:-5} # [x]", "a: b", "*", "5"},
+		Env:     map[string]string{"KEY": "first line\nsecond line\n"},
+	}
+	content := Draft{Root: root, Name: "shop", Apps: []DraftApp{{App: worker}}}.Render()
+	require.NoError(t, os.WriteFile(filepath.Join(root, File), []byte(content), 0o644))
+	config, err := Load(root, nil, nil)
+	require.NoError(t, err, content)
+	require.Equal(t, []App{worker}, config.Apps)
+}
