@@ -150,8 +150,13 @@ func (f *Found) name() {
 	for i := range f.Services {
 		s := &f.Services[i]
 		name := f.nameOf(*s)
-		if slices.Contains(names, name) {
-			name = project.ValidName(filepath.Base(filepath.Dir(s.Path)) + "-" + name)
+		// The folder of the Dockerfile, or the one above the sources, tells two apps apart.
+		parent := path.Dir(path.Join(f.relative(s.Path), filepath.ToSlash(s.Dockerfile)))
+		if project.ValidName(path.Base(parent)) == name {
+			parent = path.Dir(parent)
+		}
+		if slices.Contains(names, name) && parent != "." {
+			name = project.ValidName(path.Base(parent) + "-" + name)
 		}
 		for n := 2; slices.Contains(names, name); n++ {
 			name = fmt.Sprintf("%s-%d", strings.TrimRight(name, "-0123456789"), n)

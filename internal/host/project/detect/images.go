@@ -89,10 +89,24 @@ func withoutRepeats(all []recipe) (kept []recipe, others []string) {
 	return kept, others
 }
 
-var buildCommand = regexp.MustCompile(`(?m)^RUN .*\b(build|publish|package)\b.*$`)
+var (
+	// buildCommand matches a command that compiles, and installCommand one that installs packages such as build-base.
+	buildCommand   = regexp.MustCompile(`\s(build|publish|package)([\s:]|$)`)
+	installCommand = regexp.MustCompile(`\b(apk|apt|apt-get|dnf|microdnf|yum|pip3?)\s`)
+	commandEnd     = regexp.MustCompile(`&&|\|\||;`)
+)
 
-// builtIn returns the lines of a Dockerfile that compile, which tell the programs of one module apart.
-func builtIn(r recipe) []string { return buildCommand.FindAllString(r.text, -1) }
+// builtIn returns the commands of a Dockerfile that compile, which tell the programs of one module apart.
+func builtIn(r recipe) (commands []string) {
+	for _, in := range dockerfile.Instructions(r.text) {
+		for _, command := range commandEnd.Split(in.Text, -1) {
+			if in.Name == "RUN" && buildCommand.MatchString(command) && !installCommand.MatchString(command) {
+				commands = append(commands, strings.Join(strings.Fields(command), " "))
+			}
+		}
+	}
+	return commands
+}
 
 // better reports whether a Dockerfile replaces another one for the same application.
 func better(a, b recipe) bool {
