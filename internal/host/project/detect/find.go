@@ -115,7 +115,7 @@ func (f *Found) addServices() {
 		}
 		s := f.service(m)
 		if command := m.pkg.devServer(); command != nil {
-			s.Command, s.Origins["command"] = command, "it has only a script for development"
+			s.Command, s.Origins["command"] = command, "it has no start script"
 		}
 		f.Services = append(f.Services, s)
 	}

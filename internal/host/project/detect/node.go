@@ -14,9 +14,12 @@ import (
 // packageJSON is the part of a package.json that describes an application.
 type packageJSON struct {
 	Name            string            `json:"name"`
+	Main            string            `json:"main"`
 	Scripts         map[string]string `json:"scripts"`
 	Dependencies    map[string]string `json:"dependencies"`
 	DevDependencies map[string]string `json:"devDependencies"`
+	// entry is the file that opens a port, in a package without a script that starts it.
+	entry string
 }
 
 func parsePackage(content string) packageJSON {
@@ -25,36 +28,7 @@ func parsePackage(content string) packageJSON {
 	return p
 }
 
-// start returns the command that starts the application. A script can call another one.
-func (p packageJSON) start() string {
-	command := p.Scripts["start"]
-	for range 3 {
-		match := runScript.FindStringSubmatch(command)
-		if match == nil || p.Scripts[match[1]] == "" || match[1] == "start" {
-			break
-		}
-		command = p.Scripts[match[1]]
-	}
-	return command
-}
-
-// devServer returns the command of a server that has only a script for development. It does not watch the sources.
-func (p packageJSON) devServer() []string {
-	match := watcher.FindStringSubmatch(p.Scripts["dev"])
-	switch {
-	case p.Scripts["start"] != "" || match == nil:
-		return nil
-	case match[1] == "tsx":
-		return []string{"npx", "tsx", match[2]}
-	}
-	return []string{"node", match[2] + match[3]}
-}
-
 var (
-	// watcher matches scripts that start a server again after each change of its sources.
-	watcher = regexp.MustCompile(`^(?:(tsx|node) (?:--)?watch ([\w./-]+)|nodemon ([\w./-]+\.[cm]?js))$`)
-
-	runScript = regexp.MustCompile(`^(?:npm run|yarn|pnpm|bun run|yarn run|pnpm run)\s+([\w:.-]+)\s*$`)
 	// nextCommand matches the scripts of a Next.js application. A library of components has none of them.
 	nextCommand = regexp.MustCompile(`\bnext(\s+(dev|build|start)\b|$)`)
 	// static matches servers for the development of sites that run in the browser only.
@@ -72,7 +46,9 @@ func (t *tree) packages() map[string]packageJSON {
 	packages := map[string]packageJSON{}
 	for _, folder := range t.names {
 		if t.has(folder, "package.json") {
-			packages[folder] = parsePackage(t.read(path.Join(folder, "package.json")))
+			p := parsePackage(t.read(path.Join(folder, "package.json")))
+			p.entry = t.nodeEntry(folder, p)
+			packages[folder] = p
 		}
 	}
 	return packages

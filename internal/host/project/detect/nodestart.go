@@ -1,0 +1,87 @@
+package detect
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	runScript = regexp.MustCompile(`^(?:npm run|yarn|pnpm|bun run|yarn run|pnpm run)\s+([\w:.-]+)\s*$`)
+	// watcher matches a program that restarts a server after each change, with only options that concern the restarts
+	// or a debugger. Its groups are the program and the file.
+	watcher = regexp.MustCompile(`^(nodemon|node|tsx)(?:\s+(?:watch|--watch|-L|-q|--legacy-watch|--quiet|` +
+		`--inspect\S*|--clear-screen\S*))*\s+([\w./-]+\.[cm]?[jt]s)$`)
+	// nodeRunner matches the programs that run a file of a server.
+	nodeRunner = regexp.MustCompile(`(^|\s)(nodemon|node|node-dev|tsx|ts-node|ts-node-dev|tsnd|babel-node|nest start|` +
+		`fastify start)(\s|$)`)
+	// serverPackage matches the frameworks for servers.
+	serverPackage = regexp.MustCompile(`^(express|fastify|koa|hono|restify|polka|@hapi/hapi|@nestjs/core|` +
+		`@apollo/server|apollo-server.*|graphql-yoga|socket\.io|ws)$`)
+	nodeListens = regexp.MustCompile(`\.listen\(|\bserve\(`)
+)
+
+// devScripts are the usual names of a script that starts a server, besides start.
+var devScripts = []string{"start:prod", "dev", "start:dev", "dev:server", "serve", "server", "develop"}
+
+// script returns the command of a script. A script can call another one.
+func (p packageJSON) script(name string) string {
+	command := p.Scripts[name]
+	for range 3 {
+		match := runScript.FindStringSubmatch(command)
+		if match == nil || p.Scripts[match[1]] == "" || match[1] == name {
+			break
+		}
+		command = p.Scripts[match[1]]
+	}
+	return command
+}
+
+// start returns the command that starts the application.
+func (p packageJSON) start() string { return p.script("start") }
+
+// hasFramework reports whether the package depends on a framework for servers.
+func (p packageJSON) hasFramework() bool {
+	return slices.ContainsFunc(sortedKeys(p.Dependencies), serverPackage.MatchString)
+}
+
+// devServer returns the command of a server that has no start script, or nil. If the script only adds a watcher to a
+// file, the command is without it.
+func (p packageJSON) devServer() []string {
+	if p.Scripts["start"] != "" {
+		return nil
+	}
+	for _, name := range devScripts {
+		command := p.script(name)
+		match := watcher.FindStringSubmatch(command)
+		watches := strings.Contains(command, "watch") || strings.HasPrefix(command, "nodemon")
+		switch {
+		case match != nil && !watches && !p.hasFramework():
+		case match != nil && match[1] == "tsx":
+			return []string{"npx", "tsx", match[2]}
+		case match != nil && (match[1] == "node" || strings.HasSuffix(match[2], "js")):
+			return []string{"node", match[2]}
+		case p.hasFramework() && nodeRunner.MatchString(command) && !notServer.MatchString(command):
+			return []string{"npm", "run", name}
+		}
+	}
+	if p.entry != "" {
+		return []string{"node", p.entry}
+	}
+	return nil
+}
+
+// nodeEntry returns the main file of a package if it opens a port, or "".
+func (t *tree) nodeEntry(folder string, p packageJSON) string {
+	if !p.hasFramework() {
+		return ""
+	}
+	for _, name := range []string{p.Main, "server.js", "index.js", "app.js"} {
+		file := path.Join(folder, name)
+		if strings.HasSuffix(name, "js") && t.has(path.Dir(file), path.Base(file)) && nodeListens.MatchString(t.read(file)) {
+			return name
+		}
+	}
+	return ""
+}
