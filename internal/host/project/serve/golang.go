@@ -47,17 +47,25 @@ func findGo(s Sources) []Server {
 		}
 	}
 	var servers []Server
+	var seen, others []string
 	for _, name := range s.names { // in their order
 		folder := path.Dir(name)
-		known := slices.ContainsFunc(servers, func(other Server) bool { return other.Folder == folder })
-		if path.Ext(name) != ".go" || known || !m.isCommand(folder) {
+		if path.Ext(name) != ".go" || slices.Contains(seen, folder) {
+			continue
+		}
+		if seen = append(seen, folder); !m.isCommand(folder) {
 			continue
 		}
 		server := Server{Kind: project.KindGo, Marker: "go.mod", Folder: folder, Port: goPort}
 		if files := m.reached(folder); slices.ContainsFunc(files, m.listens) {
 			server.Port, server.At = m.port(files)
 			servers = append(servers, server)
+		} else {
+			others = append(others, folder)
 		}
+	}
+	for i := range servers {
+		servers[i].Others = others
 	}
 	return servers
 }

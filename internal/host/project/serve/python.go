@@ -23,7 +23,9 @@ func findPython(s Sources) (Server, bool) {
 		Kind: project.KindPython, Marker: s.first(pythonManifests...), Folder: ".", Port: pythonPort,
 	}
 	django, isDjango := s.django(server)
-	if command, at := s.process("web"); command != "" && (server.Marker != "" || len(s.With(".py")) > 0) {
+	// A project in another language can have a script in Python.
+	onlyPython := len(s.With(".py")) > 0 && (isDjango || s.first("package.json", "go.mod", "pom.xml") == "")
+	if command, at := s.process("web"); command != "" && (server.Marker != "" || onlyPython) {
 		if isDjango && django.Folder == "." {
 			server.Marker, server.Prepare = django.Marker, django.Prepare
 		}
@@ -96,7 +98,7 @@ func (s Sources) gateway(folder, file, settings string) string {
 	for _, name := range s.names {
 		relative, ok := below(folder, name)
 		if ok && path.Base(name) == file && relative != file {
-			modules = append(modules, moduleName(relative))
+			modules = append(modules, ModuleName(relative))
 		}
 	}
 	for parent := settings; parent != ""; parent = parent[:max(strings.LastIndex(parent, "."), 0)] {
@@ -168,7 +170,7 @@ func (s Sources) pythonApp(server Server) (Server, bool) {
 				framework = s.pythonDependencies()
 			}
 			root, relative := s.importRoot(file, content)
-			server = server.serving(moduleName(relative)+":"+object, framework)
+			server = server.serving(ModuleName(relative)+":"+object, framework)
 			if path.Base(root) == "src" { // programs are started next to it
 				server.Start, root = "PYTHONPATH="+path.Base(root)+" "+server.Start, path.Dir(root)
 			}
@@ -317,7 +319,7 @@ func below(folder, name string) (string, bool) {
 	return strings.CutPrefix(name, folder+"/")
 }
 
-// moduleName returns the name by which Python imports a file.
-func moduleName(file string) string {
+// ModuleName returns the name by which Python imports a file.
+func ModuleName(file string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(strings.TrimSuffix(file, ".py"), "/__init__"), "/", ".")
 }

@@ -99,6 +99,8 @@ type Server struct {
 	// Port is where it listens by default. At is the line that says so; it is empty for a port of the framework.
 	Port int
 	At   Place
+	// Others are the main packages of a Go module that open no port.
+	Others []string
 }
 
 // Find returns the servers of an application. Only a Go module can have several.
@@ -118,17 +120,32 @@ func (s Server) OwnsAssets() bool {
 }
 
 // procfileLine matches a process of a Procfile.
-var procfileLine = regexp.MustCompile(`(?m)^(\w+):[ \t]*(.+?)\s*$`)
+var procfileLine = regexp.MustCompile(`(?m)^([\w-]+):[ \t]*(\S.*?)[ \t\r]*$`)
 
-// process returns the command of a process in the Procfile, with its place. The server is named web.
+// Process is a line of a Procfile. The server is named web.
+type Process struct {
+	Name, Command string
+	Line          int
+}
+
+// Processes returns the processes of a Procfile.
+func Processes(content string) (list []Process) {
+	for i, line := range strings.Split(content, "\n") {
+		if match := procfileLine.FindStringSubmatch(line); match != nil {
+			list = append(list, Process{match[1], match[2], i + 1})
+		}
+	}
+	return list
+}
+
+// process returns the command of a process in the Procfile, with its place.
 func (s Sources) process(name string) (command string, at Place) {
 	if !s.Has("Procfile") {
 		return "", Place{}
 	}
-	content := s.read("Procfile")
-	for _, match := range procfileLine.FindAllStringSubmatchIndex(content, -1) {
-		if group(content, match, 1) == name {
-			return group(content, match, 2), Place{"Procfile", lineAt(content, match[0])}
+	for _, p := range Processes(s.read("Procfile")) {
+		if p.Name == name {
+			return p.Command, Place{"Procfile", p.Line}
 		}
 	}
 	return "", Place{}
