@@ -22,16 +22,31 @@ import (
 type Plan struct {
 	Draft project.Draft
 	Stack project.Stack
+	// NoApp is set if only databases and tools run.
+	NoApp bool
+	// ownFiles is set if the user has chosen other Compose files than Find would.
+	ownFiles bool
 }
 
-// Find finds the applications of a folder.
-func Find(ctx context.Context, folder, name string) (Plan, error) {
+// Find finds the applications of a folder. add are those that run beside the services of its Compose file in any case.
+func Find(ctx context.Context, folder, name string, add ...string) (Plan, error) {
 	confined.Add(folder)
-	found, err := detect.Find(folder)
+	existing := existingConfig(folder)
+	found, err := detect.FindWith(folder, detect.Choices{Declared: existing.Apps, Add: add})
 	if err != nil {
 		return Plan{}, err
 	}
-	chosen, more := chosenCompose(folder)
+	for _, app := range add {
+		if !slices.Contains(found.Names(), app) {
+			return Plan{}, problem.New(problem.Usage, "--add names %s, which is no application of the sources", app).
+				Do("The sources have: %s", cmp.Or(strings.Join(found.Names(), ", "), "none"))
+		}
+	}
+	chosen, more := "", existing.ComposeOptions
+	if existing.Compose != "" {
+		chosen, _ = filepath.Rel(folder, existing.Compose) // both are absolute
+	}
+	ownFiles := chosen != "" && (len(more.Files) > 0 || slices.Index(found.Compose, chosen) != 0)
 	if chosen != "" { // the user's own choice stays
 		others := slices.DeleteFunc(found.Compose, func(file string) bool { return file == chosen })
 		found.Compose = append([]string{chosen}, others...)
@@ -39,7 +54,7 @@ func Find(ctx context.Context, folder, name string) (Plan, error) {
 	if name == "" {
 		name = project.ValidName(filepath.Base(folder))
 	}
-	plan := Plan{Draft: project.Draft{Root: folder, Name: name, More: more}}
+	plan := Plan{Draft: project.Draft{Root: folder, Name: name, More: more}, ownFiles: ownFiles}
 	switch {
 	case len(found.Compose) > 0:
 		err = plan.useCompose(ctx, folder, found)
@@ -59,22 +74,24 @@ func Find(ctx context.Context, folder, name string) (Plan, error) {
 	return plan, err
 }
 
-// chosenCompose returns the Compose file that an existing pawskind.yaml names, relative to the folder, or "".
-func chosenCompose(folder string) (file string, more project.ComposeOptions) {
+// existingConfig returns the settings of the folder's pawskind.yaml. They are empty if it has none that can be read.
+func existingConfig(folder string) *project.Config {
 	config, err := project.Load(folder, nil, nil)
-	if err != nil || config.Compose == "" || config.Root != folder {
-		return "", more
+	if err != nil || config.Root != folder || config.File == "" {
+		return &project.Config{}
 	}
-	file, _ = filepath.Rel(folder, config.Compose) // both are absolute
-	return file, config.ComposeOptions
+	return config
 }
 
 // noApplication returns the problem that a folder has nothing to run, with the reason if it is known.
 func noApplication(folder string, notes []project.Note) error {
-	if len(notes) == 0 {
-		return problem.New(problem.NoApplication, "found no application in %s", folder)
+	p := problem.New(problem.NoApplication, "found no application in %s", folder)
+	if len(notes) > 0 {
+		p = problem.New(problem.NoApplication, "found no application that can run in %s: %s", folder,
+			strings.TrimPrefix(notes[0].File+": "+notes[0].Text, ": "))
 	}
-	return problem.New(problem.NoApplication, "found no application that can run in %s: %s", folder, notes[0].Text)
+	return p.Do("Add a Dockerfile, or run init in the folder of the application. For a server on this machine, " +
+		"pawskind up starts only the databases and prints their addresses")
 }
 
 // useCompose takes the apps from the Compose file. From the sources it takes only what that file leaves to the
@@ -95,21 +112,11 @@ func (p *Plan) useCompose(ctx context.Context, folder string, found detect.Found
 	p.add(comparison.Fixes)
 	p.add(comparison.Missing)
 	p.Stack.Notes = append(render.Notes(stack), p.Stack.Notes...)
-	if len(comparison.Missing) > 0 {
-		p.Stack.Notes = append(p.Stack.Notes, found.Notes...)
+	p.Stack.Notes = append(p.Stack.Notes, comparison.Notes...)
+	if !p.ownFiles {
+		p.Stack.Notes = append(p.Stack.Notes, otherFiles(folder, found, stack)...)
 	}
-	if len(comparison.Others) > 0 {
-		text := "Not in " + file + ", so it does not run: " + FirstOf(comparison.Others)
-		p.Stack.Notes = append(p.Stack.Notes, project.Note{Text: text})
-	}
-	others := slices.DeleteFunc(slices.Clone(found.Compose), func(other string) bool {
-		included := project.Read{Path: filepath.Join(folder, other)}
-		return slices.Contains(stack.Files, other) || slices.Contains(stack.Reads, included)
-	})
-	if len(others) > 0 {
-		text := "Other Compose files are not used: " + FirstOf(others) + ". To add one: compose: [FILE, FILE]"
-		p.Stack.Notes = append(p.Stack.Notes, project.Note{Text: text})
-	}
+	p.NoApp = comparison.NoApp
 	var declared []project.App
 	for _, app := range p.Draft.Apps {
 		declared = append(declared, app.App)
@@ -124,7 +131,7 @@ func (p *Plan) readFirst(ctx context.Context, folder string, found detect.Found)
 	file string, stack project.Stack, aside []project.Note, err error,
 ) {
 	files := found.Compose
-	if stack, err = p.readWhole(ctx, folder, files); err != nil {
+	if stack, err = p.readWhole(ctx, folder, found); err != nil {
 		return "", stack, nil, err
 	}
 	if missing := missingDockerfiles(folder, stack); len(missing) > 0 && len(found.Compare(files[0], stack).Fixes) == 0 {
@@ -141,7 +148,8 @@ var usualProfiles = []string{"default", "dev", "development", "local", "app", "a
 
 // readWhole reads the first Compose file. It adds the one other file that has the services which it needs, and a
 // profile if nothing would run without one.
-func (p *Plan) readWhole(ctx context.Context, folder string, files []string) (project.Stack, error) {
+func (p *Plan) readWhole(ctx context.Context, folder string, found detect.Found) (project.Stack, error) {
+	files := found.Compose
 	read := func(more project.ComposeOptions) (project.Stack, error) {
 		stack, err := compose.ReadWith(ctx, folder, files[0], more, compose.Databases{})
 		if err == nil {
@@ -174,9 +182,7 @@ func (p *Plan) readWhole(ctx context.Context, folder string, files []string) (pr
 			return read(project.ComposeOptions{Files: p.Draft.More.Files, Profiles: []string{name}})
 		}
 	}
-	return stack, problem.New(problem.NoApplication, "each service of %s has a profile: %s", files[0],
-		strings.Join(stack.Profiles, ", ")).
-		Do("Write %s with compose: %s and composeProfiles: [NAME]", project.File, files[0])
+	return stack, noProfile(ctx, folder, found, stack.Profiles)
 }
 
 // missingDockerfiles returns the Dockerfiles that a Compose file names, if none of them exists.

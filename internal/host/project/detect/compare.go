@@ -4,26 +4,28 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/paws360/pawskind/internal/host/project"
 )
 
-// Comparison is what a repository has besides the services of its Compose file.
+// Comparison is what a repository has besides the services of its Compose file. Each of its applications is a service
+// of that file, is one of Missing, or has a note.
 type Comparison struct {
 	// Fixes are services that cannot be built as the Compose file says: their Dockerfile has moved, or needs the result
 	// of a build that did not run.
 	Fixes []Service
-	// Missing are the repository's applications, if the Compose file has none of them but their databases and tools.
+	// Missing are the applications and workers that run beside the services of the Compose file.
 	Missing []Service
-	// Others are files of further applications, which do not run.
-	Others []string
+	// Notes are about these, and about the applications that do not run.
+	Notes []project.Note
+	// NoApp is set if only databases and tools run.
+	NoApp bool
 }
 
-// Compare compares the applications of the repository with those of a Compose file.
+// Compare compares the applications of the repository with those of a Compose file. It adds them if that file has only
+// databases and tools.
 func (f Found) Compare(file string, stack project.Stack) Comparison {
 	var c Comparison
 	for _, app := range stack.Apps {
@@ -33,76 +35,65 @@ func (f Found) Compare(file string, stack project.Stack) Comparison {
 			c.Fixes = append(c.Fixes, fix)
 		}
 	}
-	text := f.tree.read(file)
-	var missing []Service
-	onlyTools := !slices.ContainsFunc(stack.Apps, func(a project.App) bool { return !isTool(a) })
-	for _, s := range f.Services {
-		if slices.ContainsFunc(stack.Apps, func(a project.App) bool { return f.runs(a, s) }) {
-			onlyTools = false
-			continue
+	var own, published []string
+	for _, app := range stack.Apps {
+		switch {
+		case slices.ContainsFunc(f.found, func(s Service) bool { return f.runs(app, s) }) || f.isBuiltApp(app):
+			own = append(own, app.Name)
+		case f.canBeApp(app, stack):
+			published = append(published, app.Name)
 		}
-		// A service that does not run, such as one of an inactive profile, is only in the text.
-		if known := s.Path != f.tree.root && strings.Contains(text, filepath.Base(s.Path)); !known {
+	}
+	inactive := f.inactiveServices(file, stack)
+	var missing []Service
+	var others []string
+	for _, s := range f.found {
+		runs := func(app project.App) bool { return f.runs(app, s) }
+		switch {
+		case slices.ContainsFunc(stack.Apps, runs):
+		case f.isChosen(s):
+			missing = append(missing, s)
+		case slices.ContainsFunc(inactive, runs) && (s.Path != f.tree.root || len(own) > 0): // its service has a note
+		case len(own)+len(published) > 0:
+			others = append(others, s.Name)
+		default:
 			missing = append(missing, s)
 		}
 	}
-	if !onlyTools {
-		if slices.ContainsFunc(stack.Apps, isPublished) { // it can be any of the missing ones
-			return c
-		}
-		for _, s := range missing {
-			name := f.relative(filepath.Join(s.Path, s.Dockerfile))
-			if name == "." {
-				name = s.Name
-			}
-			c.Others = append(c.Others, name)
-		}
-		return c
+	c.Missing, c.Notes = f.complete(missing, stack)
+	if len(own)+len(published) == 0 {
+		c.Notes, c.NoApp = slices.Concat(f.general, c.Notes), len(missing) == 0
 	}
-	var taken []int
-	for _, app := range stack.Apps {
-		taken = append(taken, app.HostPort)
+	if len(others) > 0 {
+		c.Notes = append(c.Notes, notAdded(file, others, published))
 	}
-	publish(missing, taken)
-	for i := range missing {
-		leadToServices(missing[i].Env, stack)
-	}
-	c.Missing = missing
 	return c
 }
 
-// tool matches images that applications use and that are none themselves.
-var tool = regexp.MustCompile(`(?i)(^|[/_-])(postgres\w*|postgis|pgvector|timescaledb\S*|mysql|mariadb|percona|` +
-	`mongo\w*|redis\S*|valkey|memcached|rabbitmq|\S*kafka\S*|zookeeper|redpanda|nats|elasticsearch|opensearch\S*|kibana|` +
-	`minio|mc|localstack|azurite|mailhog|mailpit|maildev|mailcatcher|smtp4dev|inbucket|adminer|pgadmin\d*|phpmyadmin|` +
-	`mongo-express|redisinsight|jaeger|all-in-one|zipkin|prometheus|grafana|loki|tempo|otel\S*|opentelemetry\S*|` +
-	`clickhouse\S*|cassandra|neo4j|etcd|consul|vault|keycloak|qdrant|weaviate|chroma|milvus|mssql/server|azure-sql-edge|` +
-	`couchdb|influxdb|mosquitto|activemq\S*|pulsar|ollama|pgbouncer|traefik|meilisearch|typesense|dynamodb\S*|wiremock|` +
-	`mockserver|selenium\S*|selenoid)([:@]|$)`)
-
-// isTool reports whether a service is a database or a tool for development.
-func isTool(a project.App) bool { return a.Kind == project.KindImage && tool.MatchString(a.Image) }
-
-// isPublished reports whether a service is an application that was built elsewhere.
-func isPublished(a project.App) bool { return a.Kind == project.KindImage && !isTool(a) }
-
-// runs reports whether a service of the Compose file is this application: it is built from the same files, or has its
-// sources mounted.
-func (f Found) runs(app project.App, s Service) bool {
-	folder := s.Path
-	if s.module != nil {
-		folder = filepath.Join(f.tree.root, s.module.folder)
+// Names returns the names of the applications that Choices.Add can have.
+func (f Found) Names() (names []string) {
+	for _, s := range f.found {
+		names = append(names, s.Name)
 	}
-	if app.Path != "" && (project.Within(app.Path, folder) || project.Within(folder, app.Path)) || app.Name == s.Name {
-		return true
-	}
-	image, _, _ := strings.Cut(path.Base(app.Image), ":")
-	if image != "" && (image == filepath.Base(folder) || s.module != nil && slices.Contains(s.module.names, image)) {
-		return true // it is published
-	}
-	return slices.ContainsFunc(app.Volumes(), func(v project.Volume) bool {
-		return v.Source != "" && project.Within(v.Source, folder)
+	return names
+}
+
+// isChosen reports whether the user wants an application beside the services of the Compose file.
+func (f Found) isChosen(s Service) bool {
+	return slices.Contains(f.choices.Add, s.Name) || slices.ContainsFunc(f.choices.Declared, func(app project.App) bool {
+		return app.Path == s.Path && (app.Name == s.Name || app.Name == s.Name+"-app")
 	})
+}
+
+// notAdded returns the note about applications that are not in the Compose file. published are the services whose
+// image can be one of them.
+func notAdded(file string, names, published []string) project.Note {
+	text := fmt.Sprintf("Not in %s, so it does not run: %s. To run it", file, shorten(names))
+	if len(published) > 0 {
+		text = fmt.Sprintf("%s does not run from its sources, because the image of %s may have it. To run it anyway",
+			shorten(names), shorten(published))
+	}
+	return project.Note{Text: text + ": pawskind init --force --add " + strings.Join(names, ",")}
 }
 
 // fixBuild returns a service with a recipe, if its Dockerfile only copies a jar that nobody has built.
@@ -128,80 +119,6 @@ func (f Found) fixBuild(app project.App) (Service, bool) {
 		return fix, true
 	}
 	return Service{}, false
-}
-
-// onHost matches addresses of this machine with a port.
-var onHost = regexp.MustCompile(`\b(?:localhost|127\.0\.0\.1):(\d+)`)
-
-// leadToServices replaces addresses of this machine in examples by the services that publish their ports here. In the
-// environment, localhost is the application itself.
-func leadToServices(env map[string]string, stack project.Stack) {
-	for _, name := range sortedKeys(env) {
-		value := env[name]
-		env[name] = onHost.ReplaceAllStringFunc(value, func(address string) string {
-			host, port := serviceAt(onHost.FindStringSubmatch(address)[1], stack)
-			if host == "" {
-				return address
-			}
-			return fmt.Sprintf("%s:%d", host, port)
-		})
-		prefix, isHost := strings.CutSuffix(name, "HOST")
-		if !isHost || value != "localhost" && value != "127.0.0.1" {
-			continue
-		}
-		if host, port := serviceAt(env[prefix+"PORT"], stack); host != "" {
-			env[name], env[prefix+"PORT"] = host, strconv.Itoa(port)
-		}
-	}
-}
-
-// serviceAt returns the host name and the port of the service that publishes a port on this machine, or "".
-func serviceAt(published string, stack project.Stack) (host string, port int) {
-	number, err := strconv.Atoi(published)
-	if err != nil || number == 0 {
-		return "", 0
-	}
-	for _, app := range stack.Apps {
-		if app.HostPort == number {
-			return app.Name, app.Port
-		}
-		for _, p := range app.OtherPorts() {
-			if p.HostPort == number {
-				return app.Name, p.Port
-			}
-		}
-	}
-	for usual, d := range map[int]*project.Database{5432: stack.Postgres, 6379: stack.Redis} {
-		if d != nil && d.Port == number && len(d.Aliases) > 0 {
-			return d.Aliases[0], usual
-		}
-	}
-	for _, p := range stack.PublishedRoutes() {
-		if p.HostPort == number {
-			return strings.ToLower(p.Service), p.Port
-		}
-	}
-	return "", 0
-}
-
-// unsetNote notes which of the variables that an app reads are not set.
-func unsetNote(app string, uses []use, env map[string]string) []project.Note {
-	var names []string
-	var first place
-	for _, u := range uses {
-		if _, set := env[u.name]; set || slices.Contains(names, u.name) {
-			continue
-		}
-		if len(names) == 0 {
-			first = u.place
-		}
-		names = append(names, u.name)
-	}
-	if len(names) == 0 {
-		return nil
-	}
-	text := fmt.Sprintf("%s reads variables that nothing sets: %s", app, shorten(names))
-	return []project.Note{{File: first.File, Line: first.Line, Text: text}}
 }
 
 // shorten joins the first names and counts the others.

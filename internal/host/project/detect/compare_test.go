@@ -1,6 +1,7 @@
 package detect
 
 import (
+	"cmp"
 	"path/filepath"
 	"testing"
 
@@ -60,26 +61,51 @@ func TestCompare_ReturnsAppsIfTheComposeFileHasOnlyTheirTools(t *testing.T) {
 	web := project.App{Name: "web", Kind: project.KindDockerfile, Path: filepath.Join(root, "seed")}
 	c = found.Compare("compose.yaml", project.Stack{Apps: []project.App{web}})
 	require.Empty(t, c.Missing)
-	require.Equal(t, []string{"api"}, c.Others)
+	require.Contains(t, c.Notes[0].Text, "Not in compose.yaml, so it does not run: api.")
 }
 
-// An example is for an app on this machine, where the services publish their ports.
-func TestLeadToServices(t *testing.T) {
-	env := map[string]string{
-		"SMTP_HOST": "localhost", "SMTP_PORT": "1025", "S3_URL": "http://localhost:9001/files",
-		"APP_URL": "http://localhost:3000", "DB": "postgres://u:p@127.0.0.1:5433/shop",
-	}
-	leadToServices(env, project.Stack{
-		Apps: []project.App{
-			{Name: "mail", Port: 1025, HostPort: 1025},
-			{Name: "s3", Container: &project.Container{Ports: []project.Port{{Port: 9000, HostPort: 9001}}}},
-		},
-		Postgres: &project.Database{Aliases: []string{"db"}, Port: 5433},
+func TestCompare_AddsOrNamesEachServer(t *testing.T) {
+	found, root := find(t, map[string]string{
+		"api/package.json": server, "compose.yaml": "services: {db: {image: postgres, environment: {POSTGRES_DB: api}}}",
+		"login/Dockerfile": "FROM quay.io/keycloak/keycloak\nCOPY . /themes\n", "proxy.Dockerfile": "FROM a\nCOPY a.conf /\n",
 	})
-	require.Equal(t, map[string]string{
-		"SMTP_HOST": "mail", "SMTP_PORT": "1025", "S3_URL": "http://s3:9000/files", "APP_URL": "http://localhost:3000",
-		"DB": "postgres://u:p@db:5432/shop",
-	}, env)
+	image := func(app project.App) project.App {
+		app.Name, app.Kind, app.Image = cmp.Or(app.Name, "other"), project.KindImage, cmp.Or(app.Image, "unknown/image")
+		return app
+	}
+	mount := &project.Container{Volumes: []project.Volume{{Source: root}}}
+	for name, test := range map[string]struct {
+		service project.App
+		note    string
+	}{
+		"an unknown tool":                {service: image(project.App{})},
+		"a tool behind another one":      {service: image(project.App{DependsOn: []string{"search"}})},
+		"a tool that mounts the project": {service: image(project.App{Image: "adminer", Container: mount})},
+		"a tool that is built": {
+			service: project.App{Name: "login", Kind: project.KindDockerfile, Path: filepath.Join(root, "login")},
+		},
+		"an image that depends on the database": {image(project.App{DependsOn: []string{"postgres"}}), "image of other"},
+		"an image that names the database": {
+			image(project.App{Env: map[string]string{"URL": "postgres://a:b@db/c"}}), "image of other",
+		},
+		"an image with the same port": {image(project.App{Port: 3000}), "image of other"},
+		"a build without the sources": {
+			project.App{Name: "proxy", Kind: project.KindDockerfile, Path: root, Dockerfile: "proxy.Dockerfile"}, "Not in",
+		},
+	} {
+		c := found.Compare("compose.yaml", project.Stack{
+			Apps: []project.App{test.service}, Postgres: &project.Database{Aliases: []string{"db"}},
+		})
+		require.False(t, c.NoApp, name)
+		if test.note == "" {
+			require.Len(t, c.Missing, 1, name)
+			require.Empty(t, c.Notes, name)
+			continue
+		}
+		require.Empty(t, c.Missing, name)
+		require.Len(t, c.Notes, 1, name)
+		require.Contains(t, c.Notes[0].Text, test.note, name)
+	}
 }
 
 func TestCompare_FindsDockerfilesThatHaveMoved(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/cli"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/paws360/pawskind/internal/yamltree"
 )
@@ -34,7 +35,7 @@ func (t *tree) composeFiles() []string {
 				continue
 			}
 			file := path.Join(folder, name)
-			services, built := composeServices(t.read(file))
+			services, built := t.composeServices(file)
 			// One that docker compose would use is never passed over in silence. Its reader reports the error.
 			if services == 0 || services < 0 && !isDefault {
 				continue
@@ -64,20 +65,73 @@ func (t *tree) composeFiles() []string {
 	return files
 }
 
+// parseCompose returns the YAML of a Compose file. Its tags, such as !reset, are not interpreted.
+func (t *tree) parseCompose(file string) (*yaml.Node, error) {
+	var root yaml.Node
+	if err := yamltree.Unmarshal([]byte(t.read(file)), &root); err != nil {
+		return nil, err
+	}
+	return &root, nil
+}
+
 // composeServices counts the services of a Compose file, and those that are built. It returns -1 for a file that is no
 // YAML.
-func composeServices(content string) (services, built int) {
-	var file struct {
-		Services map[string]map[string]any `yaml:"services"`
-		Include  []any                     `yaml:"include"`
-	}
-	if err := yamltree.Unmarshal([]byte(content), &file); err != nil {
+func (t *tree) composeServices(file string) (services, built int) {
+	root, err := t.parseCompose(file)
+	if err != nil {
 		return -1, 0
 	}
-	for _, service := range file.Services {
-		if service["build"] != nil {
+	for _, service := range yamltree.Pairs(yamltree.Get(root, "services")) {
+		if services++; yamltree.Get(service, "build") != nil {
 			built++
 		}
 	}
-	return len(file.Services) + len(file.Include), built
+	if yamltree.Get(root, "include") != nil {
+		services++
+	}
+	if list := yamltree.Get(root, "services"); list != nil && list.Kind == yaml.SequenceNode {
+		return -1, 0
+	}
+	return services, built
 }
+
+// IsWhole reports whether a Compose file works without another one: each service has an image, and finds those that it
+// depends on.
+func (f Found) IsWhole(file string) bool {
+	root, _ := f.tree.parseCompose(file)
+	services := yamltree.Get(root, "services")
+	for _, service := range yamltree.Pairs(services) {
+		if !slices.ContainsFunc([]string{"image", "build", "extends", "provider"}, func(key string) bool {
+			return yamltree.Get(service, key) != nil
+		}) {
+			return false
+		}
+		var needed []string
+		for name := range yamltree.Pairs(yamltree.Get(service, "depends_on")) {
+			needed = append(needed, name)
+		}
+		for _, item := range yamltree.Items(yamltree.Get(service, "depends_on")) {
+			needed = append(needed, yamltree.Text(item))
+		}
+		if yamltree.Get(root, "include") == nil &&
+			slices.ContainsFunc(needed, func(name string) bool { return yamltree.Get(services, name) == nil }) {
+			return false
+		}
+	}
+	return root != nil
+}
+
+// SharesService reports whether two Compose files have a service of the same name.
+func (f Found) SharesService(file, other string) bool {
+	first, _ := f.tree.parseCompose(file)
+	second, _ := f.tree.parseCompose(other)
+	for name := range yamltree.Pairs(yamltree.Get(first, "services")) {
+		if yamltree.Get(second, "services", name) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// IsForDevelopment reports whether the name of a Compose file shows no other purpose, such as production.
+func IsForDevelopment(file string) bool { return !composePurpose.MatchString(file) }

@@ -1,38 +1,47 @@
 package detect
 
 import (
-	"maps"
-	"path"
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/paws360/pawskind/internal/budget"
 	"github.com/paws360/pawskind/internal/host/project"
-	"github.com/paws360/pawskind/internal/host/project/variables"
 	"github.com/paws360/pawskind/internal/naming"
 )
 
-// given are the variables that lead an app to the databases of its environment without a setting.
-var given = regexp.MustCompile(`^(PG(HOST|PORT|USER|PASSWORD|DATABASE)|DATABASE_(URL|USERNAME|PASSWORD)|` +
-	`REDIS_(URL|HOST|PORT|USERNAME|PASSWORD)|SPRING_DATA(SOURCE|_REDIS)_.*|PORT|SERVER_PORT)$`)
+// given match the variables that an app gets without a setting, by the dependency that brings them.
+var given = map[string]*regexp.Regexp{
+	naming.Postgres: regexp.MustCompile(`^(PG(HOST|PORT|USER|PASSWORD|DATABASE)|DATABASE_(URL|USERNAME|PASSWORD)|` +
+		`SPRING_DATASOURCE_(URL|USERNAME|PASSWORD))$`),
+	naming.Redis: regexp.MustCompile(`^(REDIS_URL|(SPRING_DATA_)?REDIS_(HOST|PORT|USERNAME|PASSWORD))$`),
+}
+
+// provided are variables that the platform or the framework sets, or that only tests read.
+var provided = regexp.MustCompile(`^(NODE_.*|(RAILS|RACK)_ENV|(SERVER_)?PORT|HOST|HOSTNAME|HOME|PATH|PWD|USER|CI|TZ|` +
+	`LANG|ANALYZE|NEXT_(RUNTIME|PHASE|TELEMETRY.*)|(NEXT_PUBLIC_)?VERCEL.*|GITHUB_(ACTIONS|REF|SHA|RUN.*)|` +
+	`npm_.*|JAVA_.*|COMPOSE_.*)$|(^|_)(TEST|SHADOW)(_|$)`)
 
 // postgresVariable and postgresURL match other names that applications use for the same values.
 var (
-	postgresVariable = regexp.MustCompile(`^(?:DB|DATABASE|POSTGRES|POSTGRESQL|PG|SQL|TYPEORM)_?` +
+	postgresVariable = regexp.MustCompile(`^(?:DB|DATABASE|POSTGRES|POSTGRESQL|PG|SQL|TYPEORM)_*` +
 		`(HOST|HOSTNAME|SERVER|PORT|USER|USERNAME|PASS|PASSWORD|PASSWD|NAME|DB|DATABASE)$`)
 	postgresURL = regexp.MustCompile(`^(?:DB|POSTGRES|POSTGRESQL|PG|DIRECT|POSTGRES_PRISMA)_(?:URL|URI|DSN)$|` +
 		`^DATABASE_(?:URI|DSN)$`)
 )
 
+// usualURLs are the values of the URLs among the given variables.
+var usualURLs = map[string]string{
+	"DATABASE_URL": "postgresql://$(PGUSER):$(PGPASSWORD)@$(PGHOST):$(PGPORT)/$(PGDATABASE)",
+	"REDIS_URL":    "redis://$(REDIS_USERNAME):$(REDIS_PASSWORD)@$(REDIS_HOST):$(REDIS_PORT)",
+}
+
 // connection returns the value of a variable that names a part of the connection to PostgreSQL. The value refers to the
 // variables of the environment, so it contains no secret. It is empty for other variables.
 func connection(name string) string {
-	if given.MatchString(name) {
-		return ""
-	}
 	if postgresURL.MatchString(name) {
-		return "postgresql://$(PGUSER):$(PGPASSWORD)@$(PGHOST):$(PGPORT)/$(PGDATABASE)"
+		return usualURLs["DATABASE_URL"]
 	}
 	match := postgresVariable.FindStringSubmatch(name)
 	if match == nil {
@@ -51,152 +60,194 @@ func connection(name string) string {
 	return "$(PGDATABASE)"
 }
 
-// Variables of libraries such as Auth.js, which read them without a word of it in the application's sources, and
-// variables for a secret of the application's own: any value will do if it is random.
 var (
+	// ofLibrary matches variables of libraries such as Auth.js, which read them without a word of it in the sources.
 	ofLibrary = regexp.MustCompile(`^(NEXT|BETTER_)?AUTH_(URL|SECRET|TRUST_HOST)$`)
+	// ownSecret matches variables for a secret of the application's own: any value will do if it is random.
 	ownSecret = regexp.MustCompile(
 		`^((NEXT|BETTER_)?AUTH|JWT|SESSION|COOKIE|APP|(ACCESS_|REFRESH_)?TOKEN)_SECRET(_KEY)?$|` +
 			`^((DJANGO|FLASK)_)?SECRET(_KEY)?(_BASE)?$`,
 	)
+	// unfilled matches the values in an example that the developer has to replace.
+	unfilled = regexp.MustCompile(`(?i)\byour[_ -]|[_ -]here$|xxx|^(get|generate|insert|replace)[_ -]|^<.*>$|^todo$`)
+	// listenVariable and portVariable match variables that say where the application itself listens.
+	listenVariable = regexp.MustCompile(`^(HOST|(BIND|LISTEN|SERVER|HTTP)_(HOST|ADDR|ADDRESS))$`)
+	portVariable   = regexp.MustCompile(`^((APP|API|HTTP|WEB|LISTEN|SERVER)_)?PORT$`)
 )
 
-// connect sets the variables by which a service finds its databases, and notes those that the user has to set.
-func (f *Found) connect(s *Service) {
-	var uses []use
+// connector sets the variables of one application.
+type connector struct {
+	*Service
+	settings
+	// network has the services of the Compose file, and peers the other applications of the sources.
+	network, peers network
+	// missing are the required variables without a value. unused are those of an example that the sources do not name.
+	missing, unused []use
+	// stranded are the settings with an address of this machine that no variable replaces.
+	stranded []use
+}
+
+// connect gives a service the settings that it has on the developer's machine, with the addresses of the environment.
+// others are all services that are added to the stack.
+func (f *Found) connect(s *Service, stack project.Stack, others []Service) *connector {
+	c := &connector{Service: s, settings: f.settingsOf(s), network: network{stack}}
+	for _, other := range others {
+		if other.Port != s.Port {
+			c.peers.Apps = append(c.peers.Apps, project.App{Name: other.Name, Port: other.Port, HostPort: other.Port})
+		}
+	}
+	for _, name := range c.names() {
+		c.leadAddress(name)
+	}
+	for _, name := range c.names() {
+		if _, set := c.Env[name]; !set {
+			c.set(name)
+		}
+	}
+	c.useTrustedLogin()
+	c.useRedisLogin()
+	slices.Sort(c.DependsOn)
+	return c
+}
+
+func (c *connector) needs(database string) bool { return slices.Contains(c.DependsOn, database) }
+
+// isGiven reports whether a dependency brings a variable.
+func (c *connector) isGiven(name string) bool {
+	return slices.ContainsFunc(c.DependsOn, func(d string) bool { return given[d] != nil && given[d].MatchString(name) })
+}
+
+// set gives a variable its value, or records that it has none.
+func (c *connector) set(name string) {
+	u, v := c.uses[name], c.values[name]
+	_, inFile := c.values[name]
+	_, hasURL := c.values["DATABASE_URL"]
 	switch {
-	case s.module == nil:
-		uses = f.tree.documented(f.relative(s.Path))
-	case s.module.kind == project.KindSpringBoot:
-		uses = slices.Concat(f.connectSpring(s), s.module.scan.uses)
-	default:
-		uses = s.module.scan.uses
+	case c.isGiven(name) || c.setListener(name) || provided.MatchString(name):
+	case connection(name) != "" && c.usesPostgres():
+		if !hasURL || inFile || postgresURL.MatchString(name) { // an app can refuse the URL beside its parts
+			c.Env[name] = c.loginPart(name, c.valueOf(name).text)
+		}
+	case strings.HasPrefix(name, connectionPrefix) && v.text == "":
+		c.setConnectionString(use{name: name, place: cmp.Or(u.place, v.place)})
+	case v.loaded && v.text != "" || v.property:
+	case ownSecret.MatchString(name) && c.isRead(name) && (v.text == "" || v.private || unfilled.MatchString(v.text)):
+		c.setSecret(name)
+	case !c.isRead(name) || unfilled.MatchString(v.text) && !u.required:
+		if v.example && v.text != "" && (c.isRead(name) || !c.shared) {
+			c.unused = append(c.unused, use{name: name, place: v.place})
+		}
+	case v.text != "" && !v.private:
+		c.Env[name], c.Origins["env"] = v.text, "some are examples from "+v.place.File
+	case slices.ContainsFunc(c.stranded, func(other use) bool { return other.name == name }):
+	case u.required && !v.loaded && name != "DEBUG", u.name != "" && c.isForService(name):
+		c.missing = append(c.missing, u)
 	}
-	var missing []use
-	examples, file := f.tree.examples(f.relative(s.Path))
-	for _, name := range slices.Sorted(maps.Keys(examples)) {
-		if ofLibrary.MatchString(name) {
-			uses = append(uses, use{name: name, place: place{File: path.Join(f.relative(s.Path), file)}})
+}
+
+// usesPostgres reports whether variables such as DB_USER are for the environment's PostgreSQL. They are not if DB_HOST
+// leads to a service.
+func (c *connector) usesPostgres() bool {
+	for name, text := range c.Env {
+		if connection(name) == postgresTarget.host && text != postgresTarget.host {
+			return false
 		}
 	}
-	for _, u := range uses {
-		example := examples[u.name]
-		_, hasURL := examples["DATABASE_URL"]
-		_, isExample := examples[u.name]
-		switch value := connection(u.name); {
-		case hasURL && !isExample && postgresVariable.MatchString(u.name): // an app can refuse the URL beside its parts
-		case value != "" && slices.Contains(s.DependsOn, "postgres"):
-			s.Env[u.name] = value
-		case given.MatchString(u.name):
-		case example != "":
-			s.Env[u.name], s.Origins["env"] = example, "some are examples from "+file
-		case ownSecret.MatchString(u.name) && s.Env[u.name] == "":
-			key := naming.KeySessionSecret
-			if u.name == naming.KeyJWTSecret {
-				key = u.name
-			}
-			if u.name != key {
-				s.Env[u.name] = "$(" + key + ")"
-			}
-			if !slices.Contains(s.Secrets, key) {
-				s.Secrets = append(s.Secrets, key)
-			}
-			s.Origins["secrets"] = "random values"
-		default:
-			missing = append(missing, u)
-		}
+	return c.needs(naming.Postgres)
+}
+
+// loginPart returns the value of a variable for which connection has one. own is its value on the developer's machine.
+func (c *connector) loginPart(name, own string) string {
+	if text := connection(name); text != "$(PGDATABASE)" {
+		return text
 	}
-	f.Notes = append(f.Notes, unsetNote(s.Name, missing, s.Env)...)
-	rest := slices.DeleteFunc(sortedKeys(examples), func(name string) bool {
-		return given.MatchString(name) || provided.MatchString(name) || s.Env[name] != "" ||
-			slices.Contains(s.Secrets, name) || slices.ContainsFunc(missing, func(u use) bool { return u.name == name })
+	return c.network.databaseName(own)
+}
+
+// setListener handles a variable with the address or the port of the application itself. It returns false for others.
+func (c *connector) setListener(name string) bool {
+	v := c.valueOf(name)
+	// The recipes of the other kinds start a server with an address.
+	startsItself := c.Kind == project.KindDockerfile || c.Kind == project.KindNode || c.Kind == project.KindGo
+	if !startsItself || !c.isRead(name) || c.Port == 0 {
+		return false
+	}
+	if host, port, hasPort := strings.Cut(v.text, ":"); listenVariable.MatchString(name) && localHost.MatchString(host) {
+		if c.Env[name] = "0.0.0.0"; hasPort && number(port) > 0 {
+			c.Env[name] += ":$(PORT)"
+		}
+		return true
+	}
+	// Beside PORT, a variable such as API_PORT is that of another server.
+	if !portVariable.MatchString(name) || number(v.text) == 0 || name != "PORT" && c.isRead("PORT") {
+		return false
+	}
+	if c.Origins["port"] == "" {
+		c.Port, c.Origins["port"] = number(v.text), v.place.String()
+	}
+	if !provided.MatchString(name) {
+		c.Env[name] = "$(PORT)"
+	}
+	return true
+}
+
+// setConnectionString sets a connection string of .NET that no file has, such as one of the user's secrets.
+func (c *connector) setConnectionString(u use) {
+	isRedis := slices.ContainsFunc([]string{"redis", "cache"}, func(word string) bool {
+		return strings.Contains(strings.ToLower(u.name), word)
 	})
-	if len(rest) > 0 {
-		f.Notes = append(f.Notes, project.Note{File: path.Join(f.relative(s.Path), file),
-			Text: s.Name + " does not get these variables of the example: " + shorten(rest)})
+	switch {
+	case isRedis && c.needs(naming.Redis):
+		c.Env[u.name] = redisPairs
+	case !isRedis && c.needs(naming.Postgres) && !otherServer.MatchString(u.name):
+		c.Env[u.name] = fmt.Sprintf(npgsqlPairs, "$(PGDATABASE)")
+	case c.uses[u.name].required:
+		c.missing = append(c.missing, u)
 	}
 }
 
-// exampleFiles are the usual names of a file with examples of all variables.
-var exampleFiles = []string{".env.example", ".env.sample", ".env.template"}
+// otherServer matches the names of connection strings that are not for PostgreSQL.
+var otherServer = regexp.MustCompile(`(?i)rabbit|mq|bus|kafka|mongo|blob|storage|elastic|sqlite|sqlserver|mysql|smtp`)
 
-// examples returns the variables of the example file in a folder, with its name.
-func (t *tree) examples(folder string) (values map[string]string, file string) {
-	for _, name := range exampleFiles {
-		if !slices.Contains(t.folders[folder], name) {
-			continue
-		}
-		var err error
-		values, file := map[string]string{}, path.Join(folder, name)
-		t.limited(file, func(b *budget.Budget) { err = variables.Parse(b, t.read(file), values, variables.None) })
-		if err == nil {
-			return values, name
-		}
+// setSecret gives a variable a random value.
+func (c *connector) setSecret(name string) {
+	key := naming.KeySessionSecret
+	if name == naming.KeyJWTSecret {
+		key = name
 	}
-	return nil, ""
+	if name != key {
+		c.Env[name] = "$(" + key + ")"
+	}
+	if !slices.Contains(c.Secrets, key) {
+		c.Secrets = append(c.Secrets, key)
+	}
+	c.Origins["secrets"] = "random values"
 }
 
-var exampleLine = regexp.MustCompile(`(?m)^(?:export\s+)?([A-Z][A-Z0-9_]+)=`)
-
-// documented returns the connection variables that .env.example lists, for an application whose code is not searched.
-func (t *tree) documented(folder string) []use {
-	var uses []use
-	for _, name := range exampleFiles {
-		if !slices.Contains(t.folders[folder], name) {
-			continue
-		}
-		file := path.Join(folder, name)
-		content := t.read(file)
-		for _, match := range exampleLine.FindAllStringSubmatchIndex(content, -1) {
-			if variable := group(content, match, 1); connection(variable) != "" {
-				uses = append(uses, use{variable, place{file, lineAt(content, match[0])}})
-			}
-		}
+// useTrustedLogin gives an application the user and the database of a Compose file that needs no password. It would get
+// those of the environment, which init scripts do not fill.
+func (c *connector) useTrustedLogin() {
+	d := c.network.Postgres
+	if d == nil || !d.Trust || d.Password != "" || d.User == "" || !c.needs(naming.Postgres) {
+		return
 	}
-	return uses
+	c.Env["PGUSER"], c.Env["DATABASE_USERNAME"], c.Env["PGDATABASE"] = d.User, d.User, cmp.Or(d.Name, d.User)
+	if c.kind == project.KindSpringBoot && c.Env["SPRING_DATASOURCE_URL"] == "" {
+		c.Env["SPRING_DATASOURCE_URL"] = "jdbc:postgresql://$(PGHOST):$(PGPORT)/$(PGDATABASE)"
+	}
 }
 
-// connectSpring chooses the profile for PostgreSQL, and returns the variables that the configuration needs then.
-func (f *Found) connectSpring(s *Service) []use {
-	folder := s.module.folder
-	if slices.Contains(s.DependsOn, "postgres") && !usesPostgres(f.tree.readSpring(folder, nil)) {
-		if profile := f.tree.postgresProfile(folder); profile != "" {
-			s.Env["SPRING_PROFILES_ACTIVE"] = profile
-			s.Origins["env"] = "the configuration for PostgreSQL"
-		}
+// useRedisLogin gives an application that reads a password for Redis, but no user, the login of the Compose file. The
+// password that it would get is that of another user.
+func (c *connector) useRedisLogin() {
+	const password, user = "REDIS_PASSWORD", "REDIS_USERNAME"
+	if c.network.Redis == nil || !c.needs(naming.Redis) || !c.isRead(password) || c.isRead(user) {
+		return
 	}
-	return f.tree.readSpring(folder, s.Env).unset()
-}
-
-func usesPostgres(c springConfig) bool {
-	return strings.Contains(c.get("spring.datasource.url").value+c.get("spring.r2dbc.url").value, "postgresql")
-}
-
-var profileFile = regexp.MustCompile(`^application-(.+)\.(?:ya?ml|properties)$`)
-
-// postgresProfile returns the profile whose configuration has a data source for PostgreSQL. One for production is the
-// last choice.
-func (t *tree) postgresProfile(module string) string {
-	var profiles []string
-	for _, name := range t.folders[path.Join(module, "src/main/resources")] {
-		match := profileFile.FindStringSubmatch(name)
-		if match == nil || match[1] == "test" {
-			continue
-		}
-		if usesPostgres(t.readSpring(module, map[string]string{"SPRING_PROFILES_ACTIVE": match[1]})) {
-			profiles = append(profiles, match[1])
-		}
+	c.Env[user] = "default"
+	if v := c.valueOf(password); c.network.redisIsOpen() || v.text == c.network.Redis.Password && !v.private {
+		c.Env[password] = c.network.Redis.Password
+		return
 	}
-	slices.SortStableFunc(profiles, func(a, b string) int { return production(a) - production(b) })
-	if len(profiles) == 0 {
-		return ""
-	}
-	return profiles[0]
-}
-
-func production(profile string) int {
-	if strings.HasPrefix(profile, "prod") {
-		return 1
-	}
-	return 0
+	c.missing = append(c.missing, use{name: password, place: cmp.Or(c.uses[password].place, c.values[password].place)})
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -26,6 +25,18 @@ type Found struct {
 	tree    *tree
 	modules []module
 	recipes []recipe
+	choices Choices
+	// found are the services without their workers and variables, and general the notes that concern none of them.
+	found   []Service
+	general []project.Note
+}
+
+// Choices are what the user has decided.
+type Choices struct {
+	// Declared are the apps of an existing pawskind.yaml.
+	Declared []project.App
+	// Add are the names of applications that run beside the services of the Compose file in any case.
+	Add []string
 }
 
 // Service is an application with the places of its facts.
@@ -34,11 +45,17 @@ type Service struct {
 	// Origins maps keys of pawskind.yaml, such as port, to the place where the value was found.
 	Origins map[string]string
 
-	module *module
+	// module is set if its framework decides on the port and the name. sources is also set if a Dockerfile does.
+	module, sources *module
+	recipe          *recipe
+	code            *code
 }
 
 // Find returns the applications of a repository. Its paths are absolute.
-func Find(root string) (Found, error) {
+func Find(root string) (Found, error) { return FindWith(root, Choices{}) }
+
+// FindWith is Find for a user who has made choices.
+func FindWith(root string, choices Choices) (Found, error) {
 	root, err := filepath.Abs(root)
 	if err != nil {
 		return Found{}, problem.New(problem.FileFailed, "cannot find the folder %s", root).Because(err)
@@ -48,25 +65,21 @@ func Find(root string) (Found, error) {
 	if err != nil {
 		return Found{}, problem.New(problem.FileFailed, "cannot read %s", root).Because(err)
 	}
-	f := Found{tree: t, Compose: t.composeFiles()}
+	f := Found{tree: t, Compose: t.composeFiles(), choices: choices}
 	f.modules = t.modules()
 	recipes, others := withoutRepeats(t.recipes(f.modules))
 	f.recipes = recipes
-	f.Notes = f.noteSites()
+	f.general = f.noteSites()
 	if len(others) > 0 {
-		f.Notes = append(f.Notes, project.Note{Text: "These Dockerfiles are not used, because they seem to build " +
+		f.general = append(f.general, project.Note{Text: "These Dockerfiles are not used, because they seem to build " +
 			"the same server again, or a package: " + shorten(others)})
 	}
 	f.addServices()
 	f.name()
-	for i := range f.Services {
-		f.connect(&f.Services[i])
-		f.noteLocalLines(f.Services[i])
-		if s := f.Services[i]; s.Port > 0 && s.Origins["port"] == "" {
-			s.Origins["port"] = "a guess: the usual one"
-		}
-	}
-	publish(f.Services, nil)
+	f.readCode()
+	f.general = append(f.general, f.noteUnbuilt()...)
+	f.Services, f.Notes = f.complete(f.found, project.Stack{})
+	f.Notes = slices.Concat(f.general, f.Notes)
 	return f, budget.Explain(problem.ConfigInvalid, t.exceeded)
 }
 
@@ -88,7 +101,11 @@ func (f Found) Stack() project.Stack {
 // addServices adds a service for each Dockerfile and for each module that has none.
 func (f *Found) addServices() {
 	var packed []*module
-	for _, r := range f.recipes {
+	for i, r := range f.recipes {
+		if needsBuild(r.content) && len(f.modules) == 0 {
+			f.general = append(f.general, project.Note{File: r.file,
+				Text: "It is not used, because it copies the result of an earlier build. Let it build the sources itself"})
+		}
 		if needsBuild(r.content) {
 			continue // the recipes of pawskind compile the module, too
 		}
@@ -97,16 +114,17 @@ func (f *Found) addServices() {
 			r.module = nil // the Dockerfile says how it starts
 		}
 		s := f.service(r.module)
+		s.recipe, s.sources = &f.recipes[i], f.recipes[i].module
 		file, _ := filepath.Rel(filepath.FromSlash(r.context), filepath.FromSlash(r.file))
 		s.Kind, s.Path, s.Dockerfile = project.KindDockerfile, filepath.Join(f.tree.root, r.context), file
 		s.Origins["kind"] = r.file
 		if port, line := stagePort(r.stage); port > 0 && s.Origins["port"] == "" {
 			s.Port, s.Origins["port"] = port, place{r.file, line}.String()
 		}
-		if r.module == nil {
-			s.DependsOn = f.tree.databases(r.context)
+		if s.DependsOn = f.tree.databases(f.folderOf(s)); s.sources != nil {
+			s.DependsOn = slices.Clone(s.sources.needs)
 		}
-		f.Services = append(f.Services, s)
+		f.found = append(f.found, s)
 	}
 	for i := range f.modules {
 		m := &f.modules[i]
@@ -117,13 +135,44 @@ func (f *Found) addServices() {
 		if command := m.pkg.devServer(); command != nil {
 			s.Command, s.Origins["command"] = command, "it has no start script"
 		}
-		f.Services = append(f.Services, s)
+		if web, at := f.tree.nodeWebProcess(*m); web != "" {
+			s.Command, s.Origins["command"] = commandWords(m.kind, web), at.String()
+		}
+		f.found = append(f.found, s)
+	}
+}
+
+// folderOf returns the folder with the sources of a service.
+func (f *Found) folderOf(s Service) string {
+	if s.sources != nil {
+		return s.sources.folder
+	}
+	if folder := path.Dir(s.recipe.file); f.tree.hasSources(folder) {
+		return folder
+	}
+	return s.recipe.context
+}
+
+// readCode searches the sources of each service. The programs of a Go module share theirs.
+func (f *Found) readCode() {
+	read := map[string]*code{}
+	for i := range f.found {
+		s := &f.found[i]
+		kind, folders := "", []string{f.folderOf(*s)}
+		if m := s.sources; m != nil {
+			kind, folders = m.kind, append([]string{m.root()}, m.parts...)
+		}
+		key := kind + " " + folders[0]
+		if read[key] == nil {
+			read[key] = f.tree.readCode(kind, folders)
+		}
+		s.code = read[key]
 	}
 }
 
 // service returns the service of a module, which can be nil.
 func (f *Found) service(m *module) Service {
-	s := Service{App: project.App{Env: map[string]string{}}, Origins: map[string]string{}, module: m}
+	s := Service{App: project.App{Env: map[string]string{}}, Origins: map[string]string{}, module: m, sources: m}
 	if m == nil {
 		return s
 	}
@@ -147,8 +196,8 @@ func (p place) String() string { return fmt.Sprintf("%s:%d", p.File, p.Line) }
 // name gives each service a name of its own: that of its Dockerfile or folder.
 func (f *Found) name() {
 	var names []string
-	for i := range f.Services {
-		s := &f.Services[i]
+	for i := range f.found {
+		s := &f.found[i]
 		name := f.nameOf(*s)
 		// The folder of the Dockerfile, or the one above the sources, tells two apps apart.
 		parent := path.Dir(path.Join(f.relative(s.Path), filepath.ToSlash(s.Dockerfile)))
@@ -178,7 +227,7 @@ func (f *Found) nameOf(s Service) string {
 	} else if at := path.Dir(path.Join(f.relative(s.Path), filepath.ToSlash(s.Dockerfile))); f.tree.hasSources(at) {
 		folder = filepath.Join(f.tree.root, at)
 	}
-	if folder != f.tree.root || len(f.Services) == 1 {
+	if folder != f.tree.root || len(f.found) == 1 {
 		return project.ValidName(filepath.Base(folder))
 	}
 	switch {
@@ -192,35 +241,6 @@ func (f *Found) nameOf(s Service) string {
 
 // folderName returns the name of a folder of the repository, also for its root.
 func folderName(root, folder string) string { return filepath.Base(filepath.Join(root, folder)) }
-
-// publish gives each service a port of its own on the host, such as 8080 for port 80.
-func publish(services []Service, taken []int) {
-	for i := range services {
-		s := &services[i]
-		if s.Port == 0 {
-			continue
-		}
-		s.HostPort = s.Port
-		if s.HostPort < 1024 {
-			s.HostPort += 8000
-		}
-		for slices.Contains(taken, s.HostPort) {
-			s.HostPort++
-		}
-		taken = append(taken, s.HostPort)
-		for name, value := range s.Env {
-			if ownAddress.MatchString(name) {
-				s.Env[name] = origin.ReplaceAllString(value, fmt.Sprintf("http://localhost:%d", s.HostPort))
-			}
-		}
-	}
-}
-
-// ownAddress matches variables with the application's own address, for example for the way back from a login.
-var (
-	ownAddress = regexp.MustCompile(`^(NEXT|BETTER_)?AUTH_URL$`)
-	origin     = regexp.MustCompile(`^https?://[^/]+`)
-)
 
 // relative returns a path of the repository with slashes.
 func (f Found) relative(file string) string {

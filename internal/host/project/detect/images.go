@@ -188,7 +188,9 @@ func builds(r recipe, modules []module) *module {
 		if r.context == m.folder || path.Dir(r.file) == m.folder {
 			points += 2
 		}
-		if m.folder != "." && strings.Contains(r.text, "/"+m.folder) {
+		program := " " + strings.TrimPrefix(m.folder, r.context+"/") // as in go build cmd/api/*.go
+		if m.folder != "." && strings.Contains(r.text, "/"+m.folder) ||
+			m.folder != m.root() && strings.Contains(strings.ReplaceAll(r.text, " ./", " "), program) {
 			points += 2 // the Dockerfile of a monorepo copies the result of one of its applications
 		}
 		for _, stage := range r.content.Stages {

@@ -22,3 +22,11 @@ func TestFind_TellsDockerfilesApartByWhatTheyCompile(t *testing.T) {
 	name := found.nameOf(found.Services[0])
 	require.Equal(t, []string{name, "two-" + name}, names(found), "no name comes from the folder above %s", root)
 }
+
+func TestFind_KnowsTheProgramOfAGoDockerfile(t *testing.T) {
+	found, _ := find(t, map[string]string{
+		"go.mod": "module shop", "cmd/api/main.go": goMain,
+		"Dockerfile": "FROM golang\nCOPY . .\nRUN go build -o /a cmd/api/*.go\nCMD /a\n",
+	})
+	require.Len(t, found.Services, 1)
+}

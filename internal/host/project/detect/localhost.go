@@ -10,66 +10,125 @@ import (
 	"github.com/paws360/pawskind/internal/host/project"
 )
 
-var (
-	// localAddress matches what leads to the developer's machine before an app moves into a pod: an address there, and
-	// clients of Redis without one.
-	localAddress = regexp.MustCompile(`(?i)\b(localhost|127\.0\.0\.1)\b|new (IO)?Redis\(\s*\)|createClient\(\s*\)|` +
-		`redis\.(Strict)?Redis\(\s*\)|\.listen\(\s*\{\s*port\b[^,}]*\}`)
-	// notConnecting matches comments, messages, addresses for a browser, and defaults of variables.
-	notConnecting = regexp.MustCompile(`(?i)^\s*(//|#|\*|/\*)|console\.|\blog(ger|ging)?\.|print|origin|cors|allowed|` +
-		`redirect|callback|swagger|@host|process\.env|getenv|environ|\benv[.(\[]|\bconfig\(`)
-	// givenProperty matches the properties of Spring Boot that the variables of the environment override.
-	givenProperty = regexp.MustCompile(`^spring\.(datasource\.url|(data\.)?redis\.(host|url))$`)
-	testFile      = regexp.MustCompile(`[._-](test|spec|config)\.|(^|/)test_`)
-)
-
-// localLines returns the places at which an application names this machine. In its pod, that is the pod itself.
-func (f *Found) localLines(s Service) (places []place) {
-	folder := f.relative(s.Path)
-	if s.module != nil {
-		folder = s.module.folder
-	}
-	if s.module != nil && s.module.kind == project.KindSpringBoot {
-		c := f.tree.readSpring(folder, s.Env)
-		for _, key := range sortedKeys(c.settings) {
-			if localAddress.MatchString(c.get(key).value) && !givenProperty.MatchString(key) &&
-				!notConnecting.MatchString(key) {
-				places = append(places, c.settings[key].place)
-			}
-		}
-		return places
-	}
-	files := f.tree.below(folder, ".js", ".mjs", ".cjs", ".ts", ".py", ".go", ".rb", ".php", ".cs", ".toml", ".ini")
-	for _, file := range files[:min(len(files), maxFiles)] {
-		content := f.tree.read(file)
-		if testFile.MatchString(file) || len(content) > maxSize || slices.ContainsFunc(f.modules, func(m module) bool {
-			return len(m.folder) > len(folder) && strings.HasPrefix(file, m.folder+"/")
-		}) {
-			continue
-		}
-		for i, line := range strings.Split(content, "\n") {
-			if localAddress.MatchString(line) && !notConnecting.MatchString(line) {
-				places = append(places, place{path.Clean(file), i + 1})
-			}
-		}
-	}
-	return places
+// localLine is a line with which an application listens on this machine only, or connects to it.
+type localLine struct {
+	place   place
+	listens bool
+	// port is set for an address that a browser can open, too. It is a connection only if a service publishes the port.
+	port string
 }
 
-// noteLocalLines names the lines with which an application may not work in a pod.
-func (f *Found) noteLocalLines(s Service) {
-	places := f.localLines(s)
-	if len(places) == 0 {
-		return
+const loopback = `(?:localhost|127\.0\.0\.1)\b`
+
+var (
+	// listensLocally matches calls that open a port on the loopback address.
+	listensLocally = regexp.MustCompile(`(?:(?i:\b(?:listen\w*|bind|serve|run|start|UseUrls)\()[^)]*|\bAddr:\s*)` +
+		`["'](?:http://)?` + loopback)
+	// onlyPort matches a call without a host. Fastify then takes the loopback address.
+	onlyPort = regexp.MustCompile(`\.listen\(\s*\{\s*port\b[^,}]*\}`)
+	// connectsLocally matches the URL of a database or a broker, a connection string, and clients without an address.
+	connectsLocally = regexp.MustCompile(`(?i)\b(?:postgres[\w+]*|pgsql|rediss?|amqp|mongodb|mysql[\w+]*|nats|smtp)` +
+		`://(?:[^\s"'@]*@)?` + loopback + `|\b(?:host|server)=` + loopback +
+		`|new (?:IO)?Redis\(\s*\)|createClient\(\s*\)|redis\.(?:Strict)?Redis\(\s*\)`)
+	// hostKey matches a key or a constant whose value is this machine, and clientWord the other settings of a client.
+	hostKey = regexp.MustCompile(`(?i)(?:host|hostname|server)["']?\s*(?::=|=>|:|=)\s*["']?` + loopback +
+		`["']?\s*($|[,;)}])`)
+	clientWord = regexp.MustCompile(`(?i)postgres|psycopg|redis|\b(?:db|database|dbname|password|pool)\b|db_`)
+	// notConnecting matches messages, addresses for a browser, comparisons, and defaults of variables.
+	notConnecting = regexp.MustCompile(`(?i)console\.|\blog(ger|ging)?\.|print|origin|cors|allowed|redirect|callback|` +
+		`swagger|auth\w*url|token_?url|url_options|example|[=!]==?\s*["']|process\.env|getenv|environ|` +
+		`env\w*(\.\w+)?[.(\[:]|\bconfig\w*(\.\w+)?(<\w+>)?\(|default|\.(replace|contains|includes|startswith|equals)\(`)
+	// settingsFile matches files with settings that no variable overrides, relative to the application's folder.
+	settingsFile = regexp.MustCompile(`^(?:\w+/)?(?:(?:orm|app\.)?config|settings|application)\.\w+$|` +
+		`^(?:configs?|configuration)/(?:default|base|local|dev|development|app)\.\w+$`)
+)
+
+// localLinesIn returns the lines of a file that listen on this machine only, or that connect to it.
+func localLinesIn(file, content string) (found []localLine) {
+	if !slices.ContainsFunc([]string{"localhost", "127.0.0.1", "Redis(", "createClient(", ".listen("},
+		func(text string) bool { return strings.Contains(content, text) }) {
+		return nil
 	}
-	var more []string
-	for _, p := range places[1:] {
-		more = append(more, p.String())
+	lines, isFastify := strings.Split(content, "\n"), strings.Contains(strings.ToLower(content), "fastify")
+	for i, line := range lines {
+		l := localLine{place: place{file, i + 1}, listens: listensLocally.MatchString(line)}
+		address, isKey := onHost.FindStringSubmatch(line), hostKey.MatchString(line)
+		connects := connectsLocally.MatchString(line)
+		l.listens = l.listens || isFastify && onlyPort.MatchString(line)
+		// A default can stand on a line of its own, behind the name of the variable.
+		continued := i > 0 && continuedRead.MatchString(lines[i-1])
+		switch {
+		case !l.listens && !connects && !isKey && address == nil, continued, hasDefault.MatchString(line):
+		case l.listens:
+			found = append(found, l)
+		case notConnecting.MatchString(line):
+		case connects || isKey && clientWord.MatchString(strings.Join(lines[max(i-3, 0):min(i+4, len(lines))], "\n")):
+			found = append(found, l)
+		case address != nil:
+			l.port = address[2]
+			found = append(found, l)
+		}
 	}
-	text := fmt.Sprintf("%s uses localhost, which is its own pod here. It has to listen on 0.0.0.0, and to reach "+
-		"other services by their names", s.Name)
-	if len(more) > 0 {
-		text += ". See also " + shorten(more)
+	return found
+}
+
+var (
+	continuedRead = regexp.MustCompile(`[A-Z_]{3}["')\]]*\s*(,|\|\||\?\?)\s*$|(?i:env|config)[\w.]*\(\s*$`)
+	hasDefault    = regexp.MustCompile(`(\|\||\?\?|\bor)\s*["'][^"']*` + loopback)
+)
+
+// localLines returns the lines of a service's sources and settings that do not work in a pod.
+func (f *Found) localLines(c *connector) (listening, connecting []place) {
+	lines, folder := slices.Clone(c.Service.code.local), f.folderOf(*c.Service)
+	if c.kind == project.KindGo {
+		folder = c.sources.root()
 	}
-	f.Notes = append(f.Notes, project.Note{File: places[0].File, Line: places[0].Line, Text: text})
+	for _, file := range f.tree.below(folder, ".json", ".yml", ".yaml", ".toml", ".ini") {
+		if c.kind != project.KindSpringBoot && settingsFile.MatchString(strings.TrimPrefix(file, folder+"/")) &&
+			!slices.ContainsFunc(lines, func(l localLine) bool { return l.place.File == file }) {
+			lines = append(lines, localLinesIn(file, served("", f.tree.read(file)))...)
+		}
+	}
+	// A server such as Gunicorn, which the recipe starts, does not run the application's own call.
+	ownServer := c.sources == nil || c.recipe != nil || c.kind != project.KindPython ||
+		strings.HasPrefix(c.sources.server.Start, "python ")
+	for _, l := range lines {
+		_, isService := c.network.at(l.port)
+		switch {
+		case l.listens && ownServer && c.Port > 0:
+			listening = append(listening, l.place)
+		case l.listens, l.port != "" && !isService:
+		case path.Base(l.place.File) == "database.yml" && c.needs("postgres"): // DATABASE_URL overrides it
+		case slices.ContainsFunc(c.Service.code.uses, func(u use) bool { return u.place == l.place }):
+		default:
+			connecting = append(connecting, l.place)
+		}
+	}
+	return listening, connecting
+}
+
+// localNotes names the lines with which an application does not work in a pod.
+func (f *Found) localNotes(c *connector) (notes []project.Note) {
+	listening, connecting := f.localLines(c)
+	for _, finding := range []struct {
+		places []place
+		advice string
+	}{
+		{listening, "Listen on 0.0.0.0"},
+		{connecting, "Take the address from a variable, such as DATABASE_URL or REDIS_URL"},
+	} {
+		if len(finding.places) == 0 {
+			continue
+		}
+		var more []string
+		for _, p := range finding.places[1:] {
+			more = append(more, p.String())
+		}
+		text := fmt.Sprintf("%s uses localhost, which is its own pod here. %s", c.Name, finding.advice)
+		if len(more) > 0 {
+			text += ". See also " + strings.Join(more, ", ")
+		}
+		notes = append(notes, project.Note{File: finding.places[0].File, Line: finding.places[0].Line, Text: text})
+	}
+	return notes
 }

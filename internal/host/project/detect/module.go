@@ -25,7 +25,26 @@ type module struct {
 	java   java
 	pkg    packageJSON
 	server serve.Server
-	scan   scan
+	// parts are the folders of the libraries in the repository that it uses.
+	parts []string
+}
+
+// root returns the folder with the module's list of dependencies. Only a program in Go is below it.
+func (m module) root() string {
+	if m.kind == project.KindGo {
+		return path.Dir(m.marker)
+	}
+	return m.folder
+}
+
+// addParts adds libraries of the repository to a module, with their databases.
+func (t *tree) addParts(m *module, folders []string) {
+	m.parts = folders
+	for _, folder := range folders {
+		m.needs = append(m.needs, t.databases(folder)...)
+	}
+	slices.Sort(m.needs)
+	m.needs = slices.Compact(m.needs)
 }
 
 // modules returns the applications that can be built without a Dockerfile.
@@ -88,7 +107,6 @@ func (t *tree) springModule(folder string, b buildFile, files map[string]buildFi
 		m.java.needs("postgresql"),
 		m.java.needs("data-redis", "session-data-redis", "jedis", "lettuce", "redisson"),
 	)
-	m.scan = t.scanJava(path.Join(folder, "src/main"))
 	return m, true
 }
 
@@ -99,18 +117,10 @@ func (t *tree) nodeModule(folder string, packages map[string]packageJSON) module
 		m.names = []string{path.Base(p.Name)}
 	}
 	m.needs = t.databases(folder)
-	var nested []string
-	for other, q := range packages {
-		if _, uses := p.Dependencies[q.Name]; uses { // a package of the same repository
-			m.needs = append(m.needs, t.databases(other)...)
-		}
-		if other != folder && (folder == "." || strings.HasPrefix(other, folder+"/")) {
-			nested = append(nested, other)
-		}
-	}
-	slices.Sort(m.needs)
-	m.needs = slices.Compact(m.needs)
-	m.scan = t.scanNode(folder, nested)
+	t.addParts(&m, slices.DeleteFunc(sortedKeys(packages), func(other string) bool {
+		_, uses := p.Dependencies[packages[other].Name]
+		return !uses
+	}))
 	return m
 }
 
@@ -131,8 +141,10 @@ func (t *tree) port(m module, env map[string]string) (int, place) {
 		if port := number(env["PORT"]); port > 0 {
 			return port, place{}
 		}
-		if m.kind == project.KindNode && m.scan.port > 0 {
-			return m.scan.port, m.scan.at
+		if m.kind == project.KindNode {
+			if port, at := t.nodeListener(m.folder); port > 0 {
+				return port, at
+			}
 		}
 		return 3000, place{}
 	}

@@ -18,7 +18,7 @@ func (f Found) fixMoved(app project.App, apps []project.App) (Service, bool) {
 	if _, err := os.Stat(filepath.Join(app.Path, app.Dockerfile)); err == nil {
 		return Service{}, false
 	}
-	candidates := slices.DeleteFunc(slices.Clone(f.Services), func(s Service) bool {
+	candidates := slices.DeleteFunc(slices.Clone(f.found), func(s Service) bool {
 		return !f.canBe(app, s) || slices.ContainsFunc(apps, func(other project.App) bool {
 			return other.Path == s.Path && other.Dockerfile == s.Dockerfile && s.Dockerfile != ""
 		})

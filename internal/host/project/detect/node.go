@@ -4,9 +4,7 @@ import (
 	"encoding/json"
 	"path"
 	"regexp"
-	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/paws360/pawskind/internal/host/project"
 )
@@ -88,72 +86,4 @@ func (p packageJSON) port() int {
 	}
 	port, _ := strconv.Atoi(match[1])
 	return port
-}
-
-// clients are the words by which dependency files name clients of PostgreSQL and Redis.
-var clients = map[string]struct{ postgres, redis *regexp.Regexp }{
-	"package.json": {
-		regexp.MustCompile(`"(pg|pg-promise|postgres|slonik|@vercel/postgres|@prisma/adapter-pg)"\s*:`),
-		regexp.MustCompile(`"(redis|ioredis|@redis/client|bull|bullmq|bee-queue|connect-redis)"\s*:`),
-	},
-	"requirements.txt": pythonClients, "pyproject.toml": pythonClients,
-	"Pipfile": pythonClients, "setup.py": pythonClients,
-	"go.mod": {regexp.MustCompile(`jackc/pgx|lib/pq\b`), regexp.MustCompile(`go-redis|redigo|rueidis`)},
-	"Gemfile": {
-		regexp.MustCompile(`(?m)^\s*gem\s+["']pg["']`), regexp.MustCompile(`(?m)^\s*gem\s+["'](redis|sidekiq)["']`),
-	},
-	"composer.json": {regexp.MustCompile(`ext-(pdo_)?pgsql`), regexp.MustCompile(`predis|ext-redis`)},
-	"Cargo.toml":    {regexp.MustCompile(`postgres`), regexp.MustCompile(`(?m)^\s*(deadpool-)?redis\b`)},
-	"mix.exs":       {regexp.MustCompile(`:postgrex`), regexp.MustCompile(`:redix`)},
-}
-
-var pythonClients = struct{ postgres, redis *regexp.Regexp }{
-	regexp.MustCompile(`(?i)\b(psycopg|asyncpg|pg8000)`), regexp.MustCompile(`(?i)\b(redis|celery\[redis)`),
-}
-
-// laravelPostgres matches the setting by which Laravel chooses PostgreSQL.
-var laravelPostgres = regexp.MustCompile(`(?m)^DB_CONNECTION=pgsql`)
-
-var prismaPostgres = regexp.MustCompile(`provider\s*=\s*"(postgresql|postgres)"`)
-
-// databases returns which databases the dependency files of a folder name.
-func (t *tree) databases(folder string) []string {
-	var postgres, redis bool
-	for name, words := range clients {
-		if !t.has(folder, name) {
-			continue
-		}
-		content := t.read(path.Join(folder, name))
-		postgres = postgres || words.postgres.MatchString(content)
-		redis = redis || words.redis.MatchString(content)
-	}
-	for _, name := range exampleFiles {
-		postgres = postgres || t.has(folder, name) && laravelPostgres.MatchString(t.read(path.Join(folder, name)))
-	}
-	for _, schema := range []string{"prisma/schema.prisma", "schema.prisma", "db/schema.prisma"} {
-		file := path.Join(folder, schema)
-		if slices.Contains(t.folders[path.Dir(file)], path.Base(file)) {
-			postgres = postgres || prismaPostgres.MatchString(t.read(file))
-		}
-	}
-	for _, name := range t.folders[folder] {
-		if strings.HasSuffix(name, ".csproj") {
-			content := t.read(path.Join(folder, name))
-			postgres = postgres || strings.Contains(content, "Npgsql")
-			redis = redis || strings.Contains(content, "StackExchange.Redis")
-		}
-	}
-	return needs(postgres, redis)
-}
-
-// needs returns the names of the databases.
-func needs(postgres, redis bool) []string {
-	var names []string
-	if postgres {
-		names = append(names, "postgres")
-	}
-	if redis {
-		names = append(names, "redis")
-	}
-	return names
 }

@@ -5,6 +5,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/host/project"
+	"github.com/paws360/pawskind/internal/host/project/serve"
 )
 
 var (
@@ -85,3 +88,17 @@ func (t *tree) nodeEntry(folder string, p packageJSON) string {
 	}
 	return ""
 }
+
+// nodeWebProcess returns the command behind web: in the Procfile of a Node.js server, unless that is the start script.
+func (t *tree) nodeWebProcess(m module) (string, place) {
+	file := path.Join(m.folder, "Procfile")
+	for _, p := range serve.Processes(t.read(file)) {
+		if m.kind == project.KindNode && p.Name == "web" && !startScript.MatchString(p.Command) &&
+			p.Command != m.pkg.start() {
+			return p.Command, place{file, p.Line}
+		}
+	}
+	return "", place{}
+}
+
+var startScript = regexp.MustCompile(`^(npm|yarn|pnpm)( run)? start$`)

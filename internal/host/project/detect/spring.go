@@ -220,7 +220,7 @@ func (c springConfig) unset() []use {
 		_, missing := c.expanded(c.settings[key])
 		for _, name := range missing {
 			if environmentName.MatchString(name) {
-				uses = append(uses, use{name, c.settings[key].place})
+				uses = append(uses, use{name: name, place: c.settings[key].place, required: true})
 			}
 		}
 	}

@@ -190,6 +190,12 @@ func (i *ignore) matches(name string, folder bool) bool {
 	return at == len(i.tracked) || !strings.HasPrefix(i.tracked[at], full)
 }
 
+// tracks reports whether git tracks a file of the tree.
+func (i *ignore) tracks(name string) bool {
+	_, found := slices.BinarySearch(i.tracked, strings.Join(i.split(name), "/"))
+	return found
+}
+
 // readIndex returns the paths that git tracks. An index that cannot be read has none.
 func readIndex(top string) []string {
 	folder := filepath.Join(top, ".git")
