@@ -52,6 +52,7 @@ does not ask. An existing pawskind.yaml that differs is kept; see --force.`,
 	}
 	c.Flags().BoolVar(&o.Print, "print", false, "print the file instead of writing it")
 	c.Flags().BoolVar(&o.Force, "force", false, "replace an existing pawskind.yaml that differs")
+	c.Flags().StringSliceVar(&o.Add, "add", nil, "run these apps of the sources beside the services of the Compose file")
 	return c
 }
 
@@ -63,6 +64,8 @@ type InitOptions struct {
 	Print bool
 	// Force replaces a file that differs.
 	Force bool
+	// Add are apps of the sources that run beside the services of the Compose file in any case.
+	Add []string
 }
 
 // States of pawskind.yaml after init.
@@ -84,6 +87,8 @@ type InitResult struct {
 	Stack project.Stack `json:"stack"`
 	// Wants is what it gets beyond the project's folder, if the user agrees.
 	Wants []consent.Want `json:"wants,omitempty"`
+	// Addresses are those of the databases for a server on this machine. They are set if no app was found.
+	Addresses []workspace.Address `json:"addresses,omitempty"`
 }
 
 // Init writes pawskind.yaml for the application in a folder. It changes no pawskind.yaml that differs unless Force is
@@ -91,7 +96,7 @@ type InitResult struct {
 func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 	var found plan.Plan
 	var err error
-	find := func() { found, err = plan.Find(ctx, folder, o.Name) }
+	find := func() { found, err = plan.Find(ctx, folder, o.Name, o.Add...) }
 	refused := consent.Survey(project.At(folder), find)
 	if len(refused) > 0 && (ui.Yes || err != nil) { // now with a question for each
 		refused = nil
@@ -121,14 +126,24 @@ func (ui *UI) Init(ctx context.Context, folder string, o InitOptions) error {
 			ui.ignoreLocal(folder, found.Stack)
 		}
 	}
+	if found.NoApp {
+		result.Addresses = databaseAddresses(folder, found.Stack)
+	}
 	return ui.Show(result, func(out io.Writer) {
+		next := " Start it: pawskind up\n"
+		if found.NoApp {
+			next = "\n" + stepsWithoutApp(result.Addresses)
+		}
 		switch result.State {
 		case InitPrinted:
 			_, _ = fmt.Fprint(ui.Out, content) // the file must work, so it is not masked
+			if found.NoApp {
+				ui.Note("%s", strings.TrimSpace(next))
+			}
 		case InitWritten:
-			_, _ = fmt.Fprintf(out, "%s Wrote %s. Start it: pawskind up\n", ui.Symbol("✓", "OK"), project.File)
+			_, _ = fmt.Fprintf(out, "%s Wrote %s.%s", ui.Symbol("✓", "OK"), project.File, next)
 		case InitUnchanged:
-			_, _ = fmt.Fprintf(out, "%s %s is up to date. Start it: pawskind up\n", ui.Symbol("✓", "OK"), project.File)
+			_, _ = fmt.Fprintf(out, "%s %s is up to date.%s", ui.Symbol("✓", "OK"), project.File, next)
 		case InitKept:
 			_, _ = fmt.Fprintf(out, "%s was not changed. To replace it, run pawskind init --force\n", project.File)
 		}
@@ -239,6 +254,9 @@ func planTable(folder string, p plan.Plan) [][]string {
 		port := ""
 		if app.Port > 0 {
 			port = "port " + strconv.Itoa(app.Port)
+		}
+		if app.Health == "process" {
+			port = "worker"
 		}
 		if app.HostPort > 0 {
 			port += " on localhost:" + strconv.Itoa(app.HostPort)

@@ -184,3 +184,21 @@ func TestUp_DryRunNeedsNoCluster(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, entries, 4, "nothing was written")
 }
+
+func TestInit_SaysHowToGoOnWithoutAnApp(t *testing.T) {
+	folder := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "compose.yaml"), []byte(`services:
+  db: {image: "postgres:17", environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: hunter2}, ports: ["5544:5432"]}
+  faults: {image: unknown/proxy}
+`), 0o644))
+	var out bytes.Buffer
+	ui := &UI{Out: &out, Err: &bytes.Buffer{}, Format: Text}
+	require.NoError(t, ui.Init(t.Context(), folder, InitOptions{}))
+	require.Equal(t, `OK Wrote pawskind.yaml.
+No app was found that can run in the cluster. Your server can stay on this machine:
+  1. Start the databases: pawskind up
+  2. Start your server as usual, with these addresses and the passwords of the Compose file:
+       PostgreSQL  postgresql://shop@localhost:5544/shop
+  3. Test a failover with a command that writes, such as your tests: pawskind drill app -- COMMAND
+`, out.String())
+}
