@@ -117,6 +117,8 @@ func (c *code) addFile(file, content string, index map[string]int) {
 		if u.required && !first.required {
 			first.required, first.place = true, u.place
 		}
+		first.optional = first.optional || u.optional
+		first.required = first.required && !first.optional
 	}
 	if path.Ext(file) != ".cs" {
 		return
@@ -136,7 +138,7 @@ func served(file, content string) string {
 	lines, hasSections, skips := strings.Split(content, "\n"), path.Ext(file) == ".yml", false
 	for i, line := range lines {
 		trimmed := strings.TrimLeft(line, " \t")
-		isComment := trimmed != "" && strings.Contains("/#*", trimmed[:1]) && commentLine.MatchString(line)
+		isComment := trimmed != "" && strings.ContainsAny(trimmed[:1], "/#*") && commentLine.MatchString(line)
 		if hasSections && trimmed == line && strings.TrimSpace(line) != "" && !isComment {
 			skips = strings.HasPrefix(line, "development:") || strings.HasPrefix(line, "test:")
 		}

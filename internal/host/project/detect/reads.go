@@ -13,6 +13,8 @@ type use struct {
 	// required is set if the code has no default for it. fallback is the default, if the same line has it.
 	required bool
 	fallback string
+	// optional is set if a schema says so. That counts before any other place.
+	optional bool
 }
 
 // quotedName is the name of a variable in quotes.
@@ -55,7 +57,8 @@ var requiredReads = map[string]*regexp.Regexp{
 	".exs": regexp.MustCompile(`fetch_env!\(` + quotedName + `\)|get_env\(` + quotedName + `\)\s*\|\|\s*raise`),
 	".java": regexp.MustCompile(`System\.getenv\("([A-Z][A-Z0-9_]+)"\)|` +
 		`@Value\("\\?\$\{([A-Z][A-Z0-9_]+)\}"\)`),
-	".js":     regexp.MustCompile(`getOrThrow(?:<\w+>)?\(\s*` + quotedName),
+	".js": regexp.MustCompile(`getOrThrow(?:<\w+>)?\(\s*` + quotedName +
+		`|\bif\s*\(!process\.env\.([A-Z][A-Z0-9_]+)\)[\s{]*(?:throw\b|(?:console.*\s*)?process\.exit)`),
 	".prisma": regexp.MustCompile(`(?m)^\s*(?:url|directUrl)\s*=\s*env\(` + quotedName),
 	".yaml":   regexp.MustCompile(`%env\((?:(?:resolve|int|bool|string):)*([A-Z][A-Z0-9_]+)\)%`),
 }
@@ -113,6 +116,7 @@ func nodeReads(content string, add func(u use, offset int)) {
 		u, rules := use{name: group(content, match, 1)}, group(content, match, 3)
 		isJoi := strings.EqualFold(strings.Trim(group(content, match, 2), " \n\t."), "joi")
 		u.required = !optionalRule.MatchString(rules) && (!isJoi || strings.Contains(rules, "required("))
+		u.optional = !u.required
 		if fallback := textDefault.FindStringSubmatch(rules); fallback != nil {
 			u.fallback = fallback[1] + fallback[2]
 		}
