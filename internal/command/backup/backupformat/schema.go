@@ -96,6 +96,7 @@ func (s Schema) Lacks(wanted Schema) (list []string) {
 		case strings.HasPrefix(o.kind, "BLOB") || strings.HasPrefix(o.name, "LARGE OBJECT"): // they count as rows
 		case o.kind == "MATERIALIZED VIEW DATA": // only pg_restore takes it for a part of the schema
 		case o.title() == "schema public": // without an owner, it is only in the dump of a server where it had one
+		case o.kind == "ACL" && o.name == "SCHEMA public" && wanted.isOf14() && !s.isOf14(): // 15 has other defaults
 		case scripts == nil:
 			list = append(list, o.title()+" is missing")
 		case exact && !slices.Contains(scripts, o.words()):
@@ -104,6 +105,8 @@ func (s Schema) Lacks(wanted Schema) (list []string) {
 	}
 	return list
 }
+
+func (s Schema) isOf14() bool { return strings.Contains(s.versions, "database version 14.") }
 
 // title names an entry. Versions differ in which names they quote.
 func (o object) title() string {
@@ -134,6 +137,7 @@ func (o object) words() string {
 	script := o.script
 	if o.ofDatabase() {
 		script = nameDatabase(strings.Join(statements(script), "\n"), "")
+		script = strings.Replace(script, " LOCALE_PROVIDER = libc", "", 1) // PostgreSQL 14 has no other, and names none
 	}
 	words := word.FindAllString(unstable.ReplaceAllString(script, " "), -1)
 	slices.Sort(words)
