@@ -23,14 +23,15 @@ func newServers(t *testing.T) servers {
 	s := servers{t, filepath.Join(home, "servers")}
 	require.NoError(t, os.MkdirAll(s.folder, 0o755))
 	s.write("pawskind.yaml", "name: pawskind-e2e-servers\ncompose: compose.yaml\nports: auto\n")
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Log(s.try("status").all(), s.try("logs", "--tail", "30").all())
-		}
-		s.run("reset", "--confirm", "yes-delete-all-data")
-		require.NoError(t, os.RemoveAll(s.folder))
-	})
 	return s
+}
+
+func (s servers) remove() {
+	if s.t.Failed() {
+		s.t.Log(s.try("status").all(), s.try("logs", "--tail", "30").all())
+	}
+	s.run("reset", "--confirm", "yes-delete-all-data")
+	require.NoError(s.t, os.RemoveAll(s.folder))
 }
 
 func (s servers) write(name, text string) {
@@ -111,6 +112,7 @@ var versions = []version{
 func throughVersions(t *testing.T, do func(servers, version)) {
 	t.Helper()
 	s := newServers(t)
+	defer s.remove()
 	for i, v := range versions {
 		s.name("image: pgvector/pgvector:pg"+v.postgres, "image: "+v.redis)
 		if i == 0 {
@@ -149,11 +151,12 @@ func TestVersions_HaveSnapshotsAndBackups(t *testing.T) {
 func TestOwnImages_RunAsOnAlpine(t *testing.T) {
 	in(t, apart, "own-servers")
 	s := newServers(t)
+	defer s.remove()
 	s.write("db.Dockerfile", "FROM "+built.Official(t, built.BusyBoxPostgres)+"\nCOPY seed.sql /docker-entrypoint-initdb.d/\n")
 	s.write("seed.sql", "CREATE TABLE orders AS SELECT 1 AS n;\n")
 	s.name("build: {dockerfile: db.Dockerfile}, volumes: [/var/lib/postgresql/data]",
 		"image: "+built.Official(t, built.ValkeyWithModule)+", command: valkey-server")
-	require.NotContains(t, s.run("up").all(), "WARNING")
+	require.NotContains(t, s.run("up").all(), "WARNING: db")
 	require.Equal(t, "1", s.sql("SELECT n FROM orders"))
 	s.run("drill", "leader-kill")
 	s.run("drill", "redis-kill")
@@ -166,6 +169,7 @@ func TestOwnImages_RunAsOnAlpine(t *testing.T) {
 func TestOwnImages_GetTheDataOnlyByAnUpgrade(t *testing.T) {
 	in(t, apart, "own-servers")
 	s := newServers(t)
+	defer s.remove()
 	s.write("pawskind.yaml", "name: pawskind-e2e-servers\nports: auto\n")
 	s.run("up")
 

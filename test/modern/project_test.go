@@ -46,7 +46,7 @@ const composeFile = `services:
     image: postgres:17
     environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: secret}
   cache:
-    image: redis:7
+    image: ` + moduleImage + `
 volumes: {uploads: {}}
 `
 

@@ -26,6 +26,7 @@ import (
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/bake"
 	"github.com/paws360/pawskind/internal/host/noregistry"
+	"github.com/paws360/pawskind/test/built"
 )
 
 // registry is the address of the machine's registry, which is also its mirror of Docker Hub. Nodes cannot reach it.
@@ -37,6 +38,9 @@ const (
 	// pulledImage has an index of several platforms, and foreignImage runs only on another CPU.
 	pulledImage  = "example/hello:1"
 	foreignImage = "example/foreign:1"
+	// extendedImage is a PostgreSQL with extensions that pawskind does not know, and moduleImage a Valkey with a module.
+	extendedImage = "example/postgres:17"
+	moduleImage   = "valkey/valkey:8"
 	// limitedImage is refused because of a rate limit.
 	limitedImage = "example/limited:1"
 )
@@ -73,7 +77,14 @@ func fillRegistry(t *testing.T, b *images.Builder, folder string) (published str
 	require.NoError(t, store.AppendImage(stub(otherCPU), named(foreignImage)))
 	require.NoError(t, store.AppendImage(read(nodeLikeKinds(t, b)), named(nodeImage)))
 
-	names := []string{images.Etcd, images.Postgres(images.DefaultPostgres, false), images.Redis, images.Logs}
+	for name, official := range map[string]string{
+		"library/postgres:17": built.OfficialPostgres, extendedImage: built.ExtendedPostgres, moduleImage: built.ValkeyWithModule,
+	} {
+		require.NoError(t, store.AppendIndex(likeOfficial(read(built.Official(t, official))), named(name)))
+	}
+
+	names := []string{images.Patroni, images.Etcd, images.Postgres(images.DefaultPostgres, false), images.Redis,
+		images.Logs}
 	refs, err := b.Ensure(t.Context(), names, false)
 	require.NoError(t, err)
 	var list struct{ Images []images.Status }

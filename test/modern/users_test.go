@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -16,7 +17,10 @@ func testDocker(t *testing.T) {
 	for _, test := range []struct {
 		name string
 		run  func(*testing.T, user)
-	}{{"refusals", testRefusals}, {"Ubuntu", testUbuntu}, {"macOS", testMacOS}, {"ZFS", testZFS}} {
+	}{
+		{"refusals", testRefusals}, {"Ubuntu", testUbuntu}, {"macOS", testMacOS}, {"ZFS", testZFS},
+		{"servers", testServers},
+	} {
 		if !t.Run(test.name, func(t *testing.T) { test.run(t, u) }) {
 			return // its cluster has the ports
 		}
@@ -99,6 +103,29 @@ func testMacOS(t *testing.T, u user) {
 	p.pawskind(t, "snapshot", "undo", "--yes")
 	p.requireOrders(t, "later saved")
 	require.Contains(t, p.pawskind(t, "cleanup", "--list"), "snapshot morning")
+	p.remove(t)
+}
+
+// The project's own images are pulled, and keep their extensions and modules after a failover. An image that its
+// registry lacks is named, and pawskind's packages run in its place.
+func testServers(t *testing.T, u user) {
+	slice.Of(t, "modern-4")
+	p := newProject(t, u, u.home+"/servers")
+	write(t, p.folder+"/compose.yaml", strings.Replace(composeFile, "image: postgres:17", "image: "+extendedImage, 1))
+	require.NotContains(t, p.up(t), "pawskind's packages")
+	p.sql(t, "CREATE EXTENSION pg_cron; CREATE TABLE seen AS SELECT hll_add(hll_empty(), hll_hash_integer(1)) AS users")
+	p.pawskind(t, "drill", "leader-kill", "--yes")
+	p.pawskind(t, "drill", "redis-kill", "--yes")
+	require.Equal(t, "1", p.sql(t, "SELECT hll_cardinality(users) FROM seen"))
+	require.Contains(t, p.pawskind(t, "redis-cli", "--", "greeting.get"), "hello")
+	p.sql(t, "CREATE TABLE ticks (); SELECT cron.schedule('1 second', 'INSERT INTO ticks DEFAULT VALUES')")
+	require.Eventually(t, func() bool { return p.sql(t, "SELECT count(*) FROM ticks") != "0" }, time.Minute, time.Second,
+		"the new leader runs the jobs")
+	require.Contains(t, p.pawskind(t, "upgrade", "postgres"), "is the newest version")
+	p.remove(t)
+
+	write(t, p.folder+"/compose.yaml", strings.Replace(composeFile, "image: postgres:17", "image: postgres:17-gone", 1))
+	require.Regexp(t, "db is PostgreSQL 17.* of pawskind's packages.*postgres:17-gone cannot be used", p.up(t))
 	p.remove(t)
 }
 

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
@@ -187,11 +188,11 @@ func component(plan render.ServerPlan) string {
 func extras(plan render.ServerPlan, s render.Server) string {
 	switch {
 	case plan.Asked.Vector:
-		return " with pgvector " + s.Facts.Extensions["vector"]
+		return ", with pgvector " + s.Facts.Extensions["vector"]
 	case plan.Packages.PostGIS:
-		return " with PostGIS " + s.Facts.Extensions["postgis"]
+		return ", with PostGIS " + s.Facts.Extensions["postgis"]
 	case plan.Asked.Bundled:
-		return " without modules such as JSON and search"
+		return ", without modules such as JSON and search"
 	}
 	return ""
 }
@@ -200,6 +201,8 @@ func extras(plan render.ServerPlan, s render.Server) string {
 func reason(err error) string {
 	var known *problem.Problem
 	switch {
+	case errors.Is(err, engine.ErrNoAnswer):
+		return "its registry does not answer"
 	case !errors.As(err, &known):
 		return images.Reason(err)
 	case known.Cause != nil:
