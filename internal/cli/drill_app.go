@@ -38,7 +38,7 @@ URL is tried on the app before it is offered.
 
 While a recording is replayed, apps in the cluster cannot reach the internet. Otherwise
 they can, and may send real mail: see --internet. Nothing can block a command, or apps
-under pawskind dev or in Docker Compose.
+under pawskind dev, in Docker Compose or of --server.
 
 The apps are restarted. Afterwards the data is as before, also after Ctrl-C.
 The reports are written after each trial, and are marked incomplete until the end.
@@ -47,6 +47,7 @@ drill.accept in pawskind.yaml names do not count. -o github also prints annotati
 and writes a job summary.`,
 		Annotations: map[string]string{formats: GitHub},
 		Example: `  pawskind drill app
+  pawskind drill app --server 3000
   pawskind drill app --requests orders.http --check
   pawskind drill app --like rds -- npm test`,
 		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
@@ -66,6 +67,7 @@ and writes a job summary.`,
 	f := c.Flags()
 	f.StringVar(&o.Requests, "requests", "",
 		"a .http file whose writes have {{$uuid}} as their mark (default: "+appdrill.RecordedFile+", if it exists)")
+	f.StringVar(&o.Server, "server", "", serverFlag)
 	f.BoolVar(&check, "check", false, "only replay the requests without a fault, and print what each one writes")
 	f.StringVar(&o.Environment, "env", "", "environment of the .http file (default: local, dev or the only one)")
 	f.StringVar(&o.Like, "like", "", "kinds and durations of "+strings.Join(plan.Providers(), ", "))

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"strconv"
 	"strings"
@@ -41,6 +42,7 @@ Afterwards the data is as it was at the end of the recording.
 A recording ends at %d MiB or %d requests, and its file has at most %d.`,
 			appdrill.RecordedFile, recording.MaxBytes>>20, recording.MaxExchanges, recording.MaxRequests),
 		Example: `  pawskind drill record
+  pawskind drill record --server 3000
   pawskind drill record -- npx playwright test orders`,
 		RunE: r.with(func(c *cobra.Command, app *App, args []string) error {
 			o.Command = args
@@ -48,22 +50,31 @@ A recording ends at %d MiB or %d requests, and its file has at most %d.`,
 		}),
 	}
 	c.Flags().StringVar(&o.Out, "out", "", "the .http file to write (default: "+appdrill.RecordedFile+")")
+	c.Flags().StringVar(&o.Server, "server", "", serverFlag)
 	c.Flags().BoolVar(&o.KeepData, "keep-data", false, "keep what the replays write, which is faster")
 	internetFlags(c, &o.Internet)
 	return c
 }
 
+const serverFlag = "port of a server that you have started on this machine"
+
 // DrillRecord records the requests to the project's apps.
 func (a *App) DrillRecord(ctx context.Context, o appdrill.RecordOptions) error {
 	defer ignoreBrokenPipe()()
-	o.Use = func(ctx context.Context, addresses []string) error {
+	o.Use = func(ctx context.Context, addresses []string, proxy string) error {
 		at := "http://" + strings.Join(addresses, " and http://")
+		if proxy != "" {
+			a.Note("http://%s leads to your server. Requests to its own port are not seen.", proxy)
+		}
 		if len(o.Command) == 0 {
 			a.Note("Recording %s. Log in there, also if you are already, and save something. Then press Enter.", at)
 			return awaitEnter(ctx, a.In)
 		}
 		a.Note("Recording %s while the command runs.", at)
 		command := exec.CommandContext(ctx, o.Command[0], o.Command[1:]...)
+		if proxy != "" {
+			command.Env = append(os.Environ(), "PAWSKIND_SERVER_URL=http://"+proxy)
+		}
 		command.Stdout, command.Stderr = a.Err, a.Err             // the result is alone in the output
 		command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // npx does not pass a signal on
 		command.Cancel = func() error { return syscall.Kill(-command.Process.Pid, syscall.SIGTERM) }
@@ -73,7 +84,7 @@ func (a *App) DrillRecord(ctx context.Context, o appdrill.RecordOptions) error {
 	o.Show = func(replay mask.Masked[*appdrill.Replay]) error {
 		return a.showVerbatim(replay.Value(), func(out io.Writer) {
 			a.printReplay(out, replay)
-			printSaved(out, replay, o.Out)
+			printSaved(out, replay, o)
 		})
 	}
 	return appdrill.Record(ctx, a.Workspace, a.UI, o)
@@ -122,8 +133,8 @@ func (ui *UI) printReplay(out io.Writer, masked mask.Masked[*appdrill.Replay]) {
 	rows(out, "", table)
 }
 
-// printSaved says where a recording is, and how to go on. chosen is the file that the user has named, or empty.
-func printSaved(out io.Writer, masked mask.Masked[*appdrill.Replay], chosen string) {
+// printSaved says where a recording is, and how to go on.
+func printSaved(out io.Writer, masked mask.Masked[*appdrill.Replay], o appdrill.RecordOptions) {
 	replay := masked.Value()
 	if replay.File == "" {
 		return
@@ -137,8 +148,11 @@ func printSaved(out io.Writer, masked mask.Masked[*appdrill.Replay], chosen stri
 			result.List(replay.Variables))
 	}
 	next := "pawskind drill app"
-	if chosen != "" {
-		next += " --requests " + chosen
+	if o.Server != "" {
+		next += " --server " + o.Server
+	}
+	if o.Out != "" {
+		next += " --requests " + o.Out
 	}
 	_, _ = fmt.Fprintln(out, "Next:", next)
 }

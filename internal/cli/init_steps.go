@@ -36,6 +36,7 @@ func stepsWithoutApp(addresses []workspace.Address) string {
 	b.WriteString("  1. Start the databases: pawskind up\n")
 	b.WriteString("  2. Start your server as usual, with these addresses and the passwords of the Compose file:\n")
 	rows(&b, "       ", table)
-	b.WriteString("  3. Test a failover with a command that writes, such as your tests: pawskind drill app -- COMMAND\n")
+	b.WriteString("  3. Record how you save something in it: pawskind drill record --server PORT\n")
+	b.WriteString("  4. Test whether it survives a failover: pawskind drill app --server PORT\n")
 	return b.String()
 }

@@ -199,6 +199,7 @@ No app was found that can run in the cluster. Your server can stay on this machi
   1. Start the databases: pawskind up
   2. Start your server as usual, with these addresses and the passwords of the Compose file:
        PostgreSQL  postgresql://shop@localhost:5544/shop
-  3. Test a failover with a command that writes, such as your tests: pawskind drill app -- COMMAND
+  3. Record how you save something in it: pawskind drill record --server PORT
+  4. Test whether it survives a failover: pawskind drill app --server PORT
 `, out.String())
 }

@@ -35,6 +35,8 @@ type Options struct {
 	// Requests is the path of a .http file, and Command the user's own tests or load. Both can be empty.
 	Requests string
 	Command  []string
+	// Server is the port or the address of a server that the user has started on this machine, or empty.
+	Server string
 	// Environment chooses among the environments of the .http file. Empty means the local one.
 	Environment string
 	Limit       time.Duration
@@ -105,17 +107,27 @@ func prepare(ctx context.Context, w *workspace.Workspace, o Options) (d *drill, 
 	if err != nil {
 		return nil, err
 	}
+	server := ""
+	if o.Server != "" {
+		if server, err = cluster.ServerAddress(o.Server); err != nil {
+			return nil, err
+		}
+	}
 	d = &drill{Workspace: w, options: o}
 	if d.unlock, err = w.Config.Lock(); err != nil {
 		return nil, err
 	}
-	if d.stage, err = cluster.Find(ctx, w, o.Command); err != nil {
+	if d.stage, err = cluster.Find(ctx, w, o.Command, server); err != nil {
 		d.unlock()
 		return nil, err
 	}
 	if d.run, err = runner.New(d.stage, checked); err != nil {
 		d.unlock()
-		return nil, problem.New(problem.RequestsInvalid, "%s", err).Do("The apps are at: %s", d.stage.Addresses())
+		next := "For a server that you have started on this machine, add --server PORT"
+		if addresses := d.stage.Addresses(); addresses != "" {
+			next = "The apps are at: " + addresses + ". " + next
+		}
+		return nil, problem.New(problem.RequestsInvalid, "%s", err).Do("%s", next)
 	}
 	d.guard = o.Internet.Guard(ctx, d.stage, checked.File != nil && checked.File.Recorded, o.Command)
 	return d, nil
@@ -219,6 +231,9 @@ func (d *drill) ask(ui workspace.User, what string) error {
 	question := "This will " + fmt.Sprintf(what, d.stage.Env.Name)
 	if !d.options.Brief {
 		question += " " + d.guard.Sentence()
+	}
+	if d.options.Server != "" {
+		question += " Your server is not restarted. It has to use these databases: no others are rolled back."
 	}
 	switch {
 	case d.options.KeepData:

@@ -27,11 +27,14 @@ type RecordOptions struct {
 	// Out is the path of the .http file. If it is empty, that is RecordedFile.
 	Out string
 	// Command does the clicking. If it is empty, the user does.
-	Command  []string
+	Command []string
+	// Server is as in Options.
+	Server   string
 	KeepData bool
 	Internet Internet
-	// Use runs the command, or waits for the user, while the apps at some addresses are recorded.
-	Use func(ctx context.Context, addresses []string) error
+	// Use runs the command, or waits for the user, while the apps at some addresses are recorded. proxy is the one
+	// that stands for Server.
+	Use func(ctx context.Context, addresses []string, proxy string) error
 	// Show gets the outcome before the data is put back.
 	Show func(mask.Masked[*Replay]) error
 }
@@ -43,7 +46,9 @@ func Record(ctx context.Context, w *workspace.Workspace, ui workspace.User, o Re
 			return problem.New(problem.Usage, "there is no program %s", o.Command[0])
 		}
 	}
-	d, err := prepare(ctx, w, Options{Limit: DefaultLimit, KeepData: o.KeepData, Internet: o.Internet, records: true})
+	d, err := prepare(ctx, w, Options{
+		Limit: DefaultLimit, Server: o.Server, KeepData: o.KeepData, Internet: o.Internet, records: true,
+	})
 	if err != nil {
 		return err
 	}
@@ -94,7 +99,7 @@ func capture(
 	if err != nil {
 		return nil, nil, err
 	}
-	failure := o.Use(ctx, traffic.Addresses)
+	failure := o.Use(ctx, traffic.Addresses, traffic.Proxy())
 	broken := traffic.Stop()
 	exchanges, notTested = c.Finish()
 	switch {

@@ -13,7 +13,9 @@ import (
 // run the command until the user has set that.
 func (o Options) repeat(hide *mask.Set, c plan.Case) string {
 	words := []string{"pawskind", "drill", "app"}
-	for _, flag := range [][2]string{{"--requests", o.Requests}, {"--env", o.Environment}, {"--like", o.Like}} {
+	for _, flag := range [][2]string{
+		{"--server", o.Server}, {"--requests", o.Requests}, {"--env", o.Environment}, {"--like", o.Like},
+	} {
 		if flag[1] != "" {
 			words = append(words, flag[:]...)
 		}

@@ -33,6 +33,7 @@ type apps struct {
 	// outside is the name of all clients outside of the cluster. They come from one address.
 	outside   string
 	compose   *compose
+	server    *hostServer
 	endpoints []endpoint
 
 	mu sync.Mutex

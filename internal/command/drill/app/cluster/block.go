@@ -243,6 +243,9 @@ func (s *Stage) BeyondBlock() (list []string) {
 	for _, name := range s.relayed {
 		list = append(list, name+" under pawskind dev")
 	}
+	if s.server != nil {
+		list = append(list, "your server at "+s.server.address)
+	}
 	if s.compose != nil {
 		return append(list, "the services in Docker Compose")
 	}

@@ -33,6 +33,9 @@ func (a *apps) processes(ctx context.Context) (map[string]judge.Process, error) 
 			list[pod.Name] = p
 		}
 	}
+	if a.server != nil {
+		list[a.server.address] = a.server.process(ctx)
+	}
 	if a.compose == nil {
 		return list, nil
 	}

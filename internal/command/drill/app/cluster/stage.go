@@ -1,5 +1,5 @@
 // Package cluster is the stage of `drill app` for a project: its environment with the agents, and the apps that run
-// there, under `pawskind dev`, or in Docker Compose.
+// there, under `pawskind dev`, in Docker Compose, or on this machine.
 package cluster
 
 import (
@@ -43,8 +43,9 @@ type Stage struct {
 	leaders map[string]string
 }
 
-// Find finds the apps of a project. It changes nothing. command is the user's own load, or empty.
-func Find(ctx context.Context, w *workspace.Workspace, command []string) (*Stage, error) {
+// Find finds the apps of a project. It changes nothing. command is the user's own load, and server the address of a
+// server on this machine. Both can be empty.
+func Find(ctx context.Context, w *workspace.Workspace, command []string, server string) (*Stage, error) {
 	if err := w.Config.Unread; err != nil {
 		return nil, err
 	}
@@ -63,6 +64,11 @@ func Find(ctx context.Context, w *workspace.Workspace, command []string) (*Stage
 	s := &Stage{Env: env, workspace: w, agents: agents{client: client}}
 	if s.apps, err = findApps(ctx, w, client, env); err != nil {
 		return nil, err
+	}
+	if server != "" {
+		if err := s.addServer(ctx, server); err != nil {
+			return nil, err
+		}
 	}
 	if s.secrets, err = w.Credentials(ctx); err != nil {
 		return nil, err
@@ -121,7 +127,7 @@ func (s *Stage) Describe() runner.Layout {
 	for _, name := range names {
 		app := runner.App{
 			Name: name, Proxied: !s.inCluster(name), Restarts: s.restartable(name),
-			Unknown: !slices.Contains(s.names, name) && !s.restartable(name),
+			Unknown: !slices.Contains(s.names, name) && !s.restartable(name) && s.server == nil,
 		}
 		if at := slices.IndexFunc(s.endpoints, func(e endpoint) bool { return e.app == name && e.page != "" }); at >= 0 {
 			app.Address, app.Page = s.endpoints[at].address(), s.endpoints[at].page

@@ -9,6 +9,7 @@ import (
 	"os"
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/paws360/pawskind/internal/command/drill/app/recording"
 	"github.com/paws360/pawskind/internal/problem"
@@ -23,11 +24,50 @@ type Traffic struct {
 	Ended chan struct{}
 
 	input *os.File
+	proxy *recording.Proxy
 	err   error
 }
 
 // CopyTraffic closes the open connections to the apps' published ports, and passes all later traffic to a function.
+// A server on this machine gets a proxy at another port.
 func (s *Stage) CopyTraffic(ctx context.Context, use func(recording.Chunk)) (*Traffic, error) {
+	if s.server == nil {
+		return s.copyPublished(ctx, use)
+	}
+	var turn sync.Mutex
+	inTurn := func(c recording.Chunk) {
+		turn.Lock()
+		defer turn.Unlock()
+		use(c)
+	}
+	t := &Traffic{}
+	var err error
+	if slices.ContainsFunc(s.endpoints, func(e endpoint) bool { return e.published != "" && e.app != s.outside }) {
+		if t, err = s.copyPublished(ctx, inTurn); err != nil {
+			return nil, err
+		}
+	}
+	t.proxy, err = recording.NewProxy(ctx, s.server.address, func(c recording.Chunk) {
+		c.Connection = -c.Connection // the forwarder numbers its own
+		inTurn(c)
+	})
+	if err != nil {
+		return nil, problem.New(problem.RecordingFailed, "cannot open a port for the recording").
+			Because(errors.Join(err, t.Stop()))
+	}
+	t.Addresses = append([]string{t.proxy.Address}, t.Addresses...)
+	return t, nil
+}
+
+// Proxy returns the address at which the server on this machine is recorded, or "".
+func (t *Traffic) Proxy() string {
+	if t.proxy == nil {
+		return ""
+	}
+	return t.proxy.Address
+}
+
+func (s *Stage) copyPublished(ctx context.Context, use func(recording.Chunk)) (*Traffic, error) {
 	owned, _, err := s.workspace.OwnCluster(ctx)
 	if err != nil {
 		return nil, err
@@ -42,7 +82,8 @@ func (s *Stage) CopyTraffic(ctx context.Context, use func(recording.Chunk)) (*Tr
 				addresses[int(mapping.Node)] = e.published
 			}
 		}
-		if len(addresses) == known && e.published != "" && !slices.Contains(t.Unseen, e.app) {
+		if len(addresses) == known && e.published != "" && !slices.Contains(t.Unseen, e.app) &&
+			(s.server == nil || e.app != s.outside) {
 			t.Unseen = append(t.Unseen, e.app)
 		}
 	}
@@ -72,7 +113,8 @@ func noTraffic(unseen []string, inCompose bool) error {
 			Do("Create it again with pawskind down and pawskind up; the data stays")
 	}
 	return problem.New(problem.NoService, "no app has a port on this machine").
-		Do("Set hostPort for an app in pawskind.yaml, or ports in the Compose file")
+		Do("Set hostPort for an app in pawskind.yaml, or ports in the Compose file. For a server that you have started " +
+			"yourself, add --server PORT")
 }
 
 // begin starts the program that copies, and waits until it does.
@@ -113,6 +155,12 @@ func (t *Traffic) begin(run func(in, out *os.File) error, use func(forward.Chunk
 
 // Stop ends the copy, and waits for its last chunk. It returns an error if the copy has broken off.
 func (t *Traffic) Stop() error {
+	if t.proxy != nil {
+		t.proxy.Close()
+	}
+	if t.input == nil {
+		return nil
+	}
 	_ = t.input.Close()
 	<-t.Ended
 	return t.err
