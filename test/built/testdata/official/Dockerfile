@@ -31,7 +31,7 @@ CMD ["postgres", "-c", "shared_preload_libraries=pg_cron", "-c", "cron.database_
 # As on Alpine: BusyBox in place of GNU's tools, no package manager, and another number for the user.
 FROM postgres AS busybox
 COPY busybox.sh /
-RUN usermod -u 70 postgres && chown postgres /var/lib/postgresql/data /run/postgresql && sh /busybox.sh
+RUN usermod -u 70 postgres && chown postgres /run/postgresql && sh /busybox.sh
 
 # Valkey without Bash, and with a module that its entrypoint loads.
 FROM debian:trixie-slim AS valkey
