@@ -12,19 +12,23 @@ import (
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/command/doctor"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/problem"
 	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/health"
 )
 
 func (r *root) doctor() *cobra.Command {
-	var failover, platform bool
+	var failover, platform, fix bool
 	c := &cobra.Command{
 		Use: "doctor [APP...]", Args: arguments(cobra.ArbitraryArgs),
 		Short: "Explain why an app does not work, and what to change",
 		Long: `Checks the apps of the environment, or the named ones: whether they run, on which
 port they listen, and what their logs say. For each problem it names the change.
 Errors in the log of an app that serves requests are warnings: the exit status is 0.
+
+Where settings end a problem, it prints their lines for pawskind.yaml. With --fix, it
+asks, and writes them. It changes no other file.
 
 With --failover, it restarts the apps, breaks their connections to the databases, and
 reports whether they recover. That is the short form of pawskind drill app.
@@ -33,6 +37,7 @@ With --platform, it tests this machine and its container engine instead. That ne
 cluster, takes about half a minute, and removes all that it creates.`,
 		Example: `  pawskind doctor
   pawskind doctor backend
+  pawskind doctor --fix
   pawskind doctor --failover
   pawskind doctor --platform`,
 		ValidArgsFunction: r.completeServices,
@@ -40,15 +45,19 @@ cluster, takes about half a minute, and removes all that it creates.`,
 			if platform && (failover || len(args) > 0) {
 				return usageError(errors.New("--platform tests the machine, and takes no app and no --failover"))
 			}
+			if fix && (platform || failover) {
+				return usageError(errors.New("--fix is for the apps, and takes no --platform and no --failover"))
+			}
 			if platform {
 				return app.DoctorPlatform(c.Context())
 			}
 			if failover {
 				return app.DoctorFailover(c.Context())
 			}
-			return app.Doctor(c.Context(), args)
+			return app.Doctor(c.Context(), args, fix)
 		}),
 	}
+	c.Flags().BoolVar(&fix, "fix", false, "write the printed lines into pawskind.yaml")
 	c.Flags().BoolVar(&failover, "failover", false, "test whether the apps recover from a failover")
 	c.Flags().BoolVar(&platform, "platform", false, "test what pawskind assumes about this machine")
 	return c
@@ -59,11 +68,12 @@ type DoctorResult = doctor.Result
 
 // Doctor explains why the named apps, or all, do not work. It fails if one of them, or a database, does not serve
 // requests. Errors in the log of an app that does are only warnings.
-func (a *App) Doctor(ctx context.Context, names []string) error {
+func (a *App) Doctor(ctx context.Context, names []string, fix bool) error {
 	result, err := doctor.Explain(ctx, a.Workspace, names)
 	if err != nil {
 		return err
 	}
+	changes := doctor.Changes(result.Apps)
 	if err := a.Show(result, func(out io.Writer) {
 		if result.HealthError != "" {
 			_, _ = fmt.Fprintf(out, "%s The databases were not checked: %s\n", a.Symbol("?", "UNKNOWN"), result.HealthError)
@@ -72,8 +82,17 @@ func (a *App) Doctor(ctx context.Context, names []string) error {
 			_, _ = fmt.Fprintf(out, "%s %s: %s\n", a.mark(c.Health), c.Title, c.Summary)
 		}
 		a.printDiagnoses(out, result.Apps, time.Now())
+		if len(changes) > 0 && !fix {
+			_, _ = fmt.Fprintf(out, "\n%sTo write them: pawskind doctor --fix\n", doctor.Lines(changes))
+		}
 	}); err != nil {
 		return err
+	}
+	if fix && len(changes) > 0 {
+		return doctor.Fix(ctx, a.Workspace, a.UI, changes)
+	}
+	if fix {
+		a.Note("No setting is known that would change this, so %s stays as it is.", project.File)
 	}
 	for _, c := range result.Databases {
 		if c.Health != v1alpha1.Degraded || c.Reason == v1alpha1.ReasonRefusesClients {

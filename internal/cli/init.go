@@ -207,7 +207,7 @@ func (ui *UI) writeConfig(file, content string, force bool) (string, error) {
 func difference(existing, content string) string {
 	text, err := difflib.GetUnifiedDiffString(difflib.UnifiedDiff{
 		A: difflib.SplitLines(existing), B: difflib.SplitLines(content),
-		FromFile: project.File, ToFile: "found", Context: 2,
+		FromFile: project.File, ToFile: "new", Context: 2,
 	})
 	if err != nil {
 		return content

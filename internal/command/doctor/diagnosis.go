@@ -2,6 +2,8 @@ package doctor
 
 import (
 	"cmp"
+	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/stack/app"
 	"github.com/paws360/pawskind/internal/stack/health"
+	"github.com/paws360/pawskind/internal/stack/logs"
 )
 
 // Diagnosis is what doctor found about an app.
@@ -26,6 +29,12 @@ type Diagnosis struct {
 	Degraded bool `json:"degraded,omitempty"`
 	// LogError is why the log of an app that serves requests cannot be read.
 	LogError string `json:"logError,omitempty"`
+
+	// listening are the ports of a pod. built is set unless it compiles pages.
+	listening []int
+	built     bool
+	// page is one that works, if the app lacks that of its health check.
+	page string
 }
 
 // add adds what was found about a pod. logError is why its log cannot be read.
@@ -46,9 +55,14 @@ func (d *Diagnosis) add(spec v1alpha1.AppSpec, pod *corev1.Pod, s app.Symptoms, 
 			d.State = cmp.Or(waiting, "has not finished")
 		}
 	}
+	d.listening = s.Listening
+	d.built = !slices.ContainsFunc(s.Log, func(r logs.Record) bool { return compiles.MatchString(r.Message) })
 	d.Findings = app.Merge(d.Findings, app.Diagnose(spec, s))
 	d.Warnings = d.Ready && (len(d.Findings) > 0 || d.LogError != "")
 }
+
+// compiles matches what the servers for development of Next.js and Vite log, and no finished build does.
+var compiles = regexp.MustCompile(`next dev|Compil(ing|ed) /|\bVITE v`)
 
 // agreeWith takes the tick from an app that the report does not find healthy.
 func (d *Diagnosis) agreeWith(report *health.Report) {

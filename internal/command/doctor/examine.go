@@ -26,6 +26,7 @@ import (
 
 // Examiner reads the symptoms of apps from the cluster and its nodes.
 type Examiner struct {
+	config *project.Config
 	client *kube.Client
 	engine *engine.Engine
 	env    *v1alpha1.PawsEnvironment
@@ -34,6 +35,8 @@ type Examiner struct {
 	kubectl string
 	// healthy are the databases that are known to be healthy.
 	healthy []string
+	// tried has the results of SQL files by their names.
+	tried map[string]error
 }
 
 // New returns the Examiner of a project's environment.
@@ -41,8 +44,8 @@ func New(
 	ctx context.Context, config *project.Config, client *kube.Client, e *engine.Engine, env *v1alpha1.PawsEnvironment,
 ) Examiner {
 	return Examiner{
-		client, e, env, readProjectFiles(ctx, config),
-		fmt.Sprintf("kubectl --context kind-%s -n %s", config.Name, env.Namespace), nil,
+		config, client, e, env, readProjectFiles(ctx, config),
+		fmt.Sprintf("kubectl --context kind-%s -n %s", config.Name, env.Namespace), nil, map[string]error{},
 	}
 }
 
@@ -98,6 +101,7 @@ func (x Examiner) All(ctx context.Context, specs []v1alpha1.AppSpec) []Diagnosis
 		})
 	}
 	_ = group.Wait()
+	x.addCures(ctx, specs, list)
 	return list
 }
 
@@ -121,6 +125,9 @@ func (x Examiner) examine(ctx context.Context, spec v1alpha1.AppSpec) Diagnosis 
 			symptoms.Ready = false
 		}
 		d.add(spec, pod, symptoms, err)
+		if len(d.Findings) == 1 && d.Findings[0].Topic == app.TopicCheck && symptoms.Answers() { // no other cause
+			d.page = x.otherPage(ctx, spec, pod)
+		}
 	}
 	return d
 }

@@ -9,10 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/engine"
-	"github.com/paws360/pawskind/internal/naming"
-	"github.com/paws360/pawskind/internal/stack/app"
 )
 
 // portScript prints the TCP sockets of the pod whose UID matches the pattern $1. All its containers share them.
@@ -55,18 +52,4 @@ func listening(table string) (open, loopback []int) {
 	slices.Sort(open)
 	slices.Sort(loopback)
 	return slices.Compact(open), slices.Compact(loopback)
-}
-
-// WrongPort explains why an app that runs cannot become ready, if that is certain.
-func WrongPort(ctx context.Context, e *engine.Engine, env *v1alpha1.PawsEnvironment, pod *corev1.Pod) string {
-	for _, spec := range env.Spec.Apps {
-		if spec.Name == pod.Labels[naming.LabelComponent] {
-			var s app.Symptoms
-			s.Listening, s.Loopback = ports(ctx, e, pod)
-			if found := app.Diagnose(spec, s); len(found) > 0 {
-				return found[0].String()
-			}
-		}
-	}
-	return ""
 }

@@ -1,9 +1,11 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -55,21 +57,33 @@ func (s *Start) prepareApps(ctx context.Context) error {
 			return err
 		}
 	}
-	s.client.ExplainApp = func(ctx context.Context, pod *corev1.Pod) string {
-		return doctor.WrongPort(ctx, s.engine, s.env, pod)
-	}
+	examiner := sync.OnceValue(func() doctor.Examiner { return doctor.New(ctx, s.Config, s.client, s.engine, s.env) })
+	s.client.ExplainApp = func(ctx context.Context, pod *corev1.Pod) string { return examiner().Hopeless(ctx, pod) }
 	return hostGateway(ctx, s.env, s.cluster)
 }
 
-// explainApps prints the findings of doctor about apps that did not start.
-func (s *Start) explainApps(ctx context.Context, err error) {
-	for _, d := range doctor.New(ctx, s.Config, s.client, s.engine, s.env).All(ctx, s.env.Spec.Apps) {
-		for _, finding := range d.Findings {
-			if !strings.Contains(err.Error(), finding.Cause) {
-				s.Note("%s: it looks like %s. Try: %s", d.Name, finding.Cause, finding.Remedy)
-			}
+// explainApps prints the findings of doctor about apps that did not start, and returns the error without those that it
+// has printed with their settings.
+func (s *Start) explainApps(ctx context.Context, err error) error {
+	list := doctor.New(ctx, s.Config, s.client, s.engine, s.env).Settled(ctx, s.env.Spec.Apps)
+	changes := doctor.Changes(list)
+	for _, finding := range doctor.Findings(list) {
+		if len(changes) > 0 || !strings.Contains(err.Error(), finding.Cause) {
+			s.Note("%s: it looks like %s. Try: %s", finding.App, finding.Cause, finding.Remedy)
 		}
 	}
+	if len(changes) == 0 {
+		return err
+	}
+	s.Note("\n%s", doctor.Lines(changes))
+	var names []string
+	for _, d := range list {
+		if !d.Ready {
+			names = append(names, d.Name)
+		}
+	}
+	return problem.New(problem.AppNotStarted, "not started: %s", cmp.Or(strings.Join(names, ", "), err.Error())).
+		Do("Add the lines above with pawskind doctor --fix, and run pawskind up again")
 }
 
 func onlyAppsFailed(err error) bool {

@@ -9,7 +9,10 @@ import (
 )
 
 // findScripts finds the project's init scripts if they have to run. It names those that are newer than the data.
-func (s *Start) findScripts(context.Context) error {
+func (s *Start) findScripts(context.Context) (err error) {
+	if s.declared, err = initdb.Pending(s.Config, s.engine); err != nil {
+		return err
+	}
 	scripts := initdb.New(s.Config, s.engine, s.servers.Postgres.Facts.Scripts)
 	if scripts == nil {
 		return nil
@@ -25,7 +28,7 @@ func (s *Start) findScripts(context.Context) error {
 	return err
 }
 
-func (s *Start) hasScripts() bool { return s.scripts != nil }
+func (s *Start) hasScripts() bool { return s.scripts != nil || s.declared != nil }
 
 // databasesFirst reports whether the databases start before the apps: in a new cluster, where the images of the apps
 // are loaded meanwhile, and with new data, which the project's scripts have to fill.
@@ -48,7 +51,22 @@ func (s *Start) runScripts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	settings, err := s.scripts.Run(ctx, report.Leader, func(script string) { s.Show(52, "Running %s", script) })
+	show := func(script string) { s.Show(52, "Running %s", script) }
+	if s.scripts != nil {
+		err = s.runComposeScripts(ctx, report.Leader, show)
+	}
+	if err != nil || s.declared == nil {
+		return err
+	}
+	ran, err := s.declared.Run(ctx, report.Leader, show)
+	if err == nil && !ran {
+		s.Note("initScripts were not run, because the database already has tables. To replace it: pawskind db reset")
+	}
+	return err
+}
+
+func (s *Start) runComposeScripts(ctx context.Context, leader string, show func(script string)) error {
+	settings, err := s.scripts.Run(ctx, leader, show)
 	if len(settings) > 0 {
 		s.Note("WARNING: init scripts have set %s by ALTER SYSTEM, which reaches one member at most. "+
 			"Set them in pawskind.yaml, under spec.postgres.parameters", strings.Join(settings, ", "))

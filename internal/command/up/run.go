@@ -53,7 +53,7 @@ func (s *Start) measure(ctx context.Context, one step) error {
 func (s *Start) fail(ctx context.Context, err error) error {
 	if onlyAppsFailed(err) && ctx.Err() == nil {
 		s.undos = nil // the databases work
-		s.explainApps(ctx, err)
+		err = s.explainApps(ctx, err)
 	}
 	s.Finish()
 	switch {

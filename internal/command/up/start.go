@@ -46,6 +46,8 @@ type Start struct {
 	// refs are the references of pawskind's own images by name, and appRefs those of the apps.
 	refs    map[string]string
 	appRefs []string
+	// declared are the init scripts of pawskind.yaml, if they have to run.
+	declared *initdb.Declared
 	// servers are those of PostgreSQL and Redis.
 	servers render.Servers
 	// toolbox is the image that forwards ports. It runs beside the nodes.

@@ -39,5 +39,9 @@ func lastCheck(events []corev1.Event) string {
 	if !checkEvent.MatchString(last.Message) {
 		return ""
 	}
-	return strings.Join(strings.Fields(checkEvent.ReplaceAllString(last.Message, "")), " ")
+	printed := checkEvent.ReplaceAllString(last.Message, "")
+	if at := strings.LastIndex(printed, "curl: ("); at >= 0 { // behind its progress meter
+		printed = printed[at:]
+	}
+	return strings.Join(strings.Fields(printed), " ")
 }

@@ -58,6 +58,10 @@ type App struct {
 	Once bool `json:"once,omitempty"`
 	// Health is the path of an HTTP health check. If empty, the port only has to accept connections.
 	Health string `json:"health,omitempty"`
+	// Check replaces the command of a Compose service's health check: a line for a shell, or "none".
+	Check string `json:"-"`
+	// InitScripts are absolute paths of SQL files that run once, in a database without tables.
+	InitScripts []string `json:"initScripts,omitempty"`
 	// Readiness and Liveness are paths of their own for these checks. If empty, Health decides on the readiness, and
 	// an app is alive while its port accepts connections.
 	Readiness string `json:"readiness,omitempty"`

@@ -23,6 +23,7 @@ func (a *App) fields() map[string]any {
 		"secrets": &a.Secrets, "writable": &a.Writable, "once": &a.Once,
 		"dependsOn": &a.DependsOn, "replicas": &a.Replicas, "cpu": &a.CPU, "memory": &a.Memory,
 		"migrations": &a.Migrations, "seed": &a.Seed, "privileged": &a.Privileged,
+		"healthcheck": &a.Check, "initScripts": &a.InitScripts,
 	}
 }
 
@@ -100,6 +101,12 @@ func (a *App) complete(root string) error {
 			return fmt.Errorf("writable must be absolute folders in the container, such as /app/logs")
 		}
 	}
+	for i, file := range a.InitScripts {
+		a.InitScripts[i] = absolute(root, file)
+		if _, err := os.Stat(a.InitScripts[i]); err != nil || !strings.HasSuffix(file, ".sql") {
+			return fmt.Errorf("initScripts has %s, which is no file that ends with .sql", file)
+		}
+	}
 	if a.Path == "" {
 		return nil
 	}
@@ -133,6 +140,10 @@ func (s Stack) Merge(declared []App) Stack {
 	s.Apps = slices.Clone(s.Apps)
 	for _, app := range declared {
 		i := slices.IndexFunc(s.Apps, func(a App) bool { return a.Name == app.Name })
+		if app.Check != "" && (i < 0 || s.Apps[i].Container == nil) {
+			s.Notes = append(s.Notes, Note{Text: fmt.Sprintf("healthcheck of %s in %s has no effect: "+
+				"it is for a service of the Compose file. Use health with a URL path", app.Name, File)})
+		}
 		if i < 0 {
 			s.Apps = append(s.Apps, app)
 			continue
@@ -161,6 +172,12 @@ func (a App) with(other App) App {
 		// Only then can values such as $(PGHOST) refer to the variables of a dependency.
 		own.Connect = own.Connect || len(other.DependsOn) > 0 || refersToVariables(other.Env)
 		a.Container = &own
+		if other.Check != "" {
+			own.HealthCheck = own.HealthCheck.withCommand(other.Check)
+			if a.Drill != "" && !strings.Contains(other.Check, a.Drill) { // it was the page of the former one
+				a.Drill = ""
+			}
+		}
 		if other.Dockerfile != "" && other.Dockerfile != a.Dockerfile {
 			a.Target = ""
 		}
@@ -200,6 +217,7 @@ func (a App) with(other App) App {
 	overrideList(&a.Entrypoint, other.Entrypoint)
 	overrideList(&a.Command, other.Command)
 	overrideList(&a.DependsOn, other.DependsOn)
+	overrideList(&a.InitScripts, other.InitScripts)
 	overrideNumber(&a.Port, other.Port)
 	overrideNumber(&a.HostPort, other.HostPort)
 	overrideNumber(&a.Replicas, other.Replicas)

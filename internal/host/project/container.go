@@ -53,6 +53,16 @@ type HealthCheck struct {
 	Retries  int32 `json:"retries,omitempty"`
 }
 
+// withCommand returns a health check, which can be nil, with a line for a shell in place of its command.
+func (h *HealthCheck) withCommand(line string) *HealthCheck {
+	if line == "none" {
+		return &HealthCheck{Disabled: true}
+	}
+	check := *cmp.Or(h, &HealthCheck{})
+	check.Disabled, check.Command = false, CheckCommand([]string{"CMD-SHELL", line})
+	return &check
+}
+
 // HostGateway is Docker's word for the address of the developer's machine.
 const HostGateway = "host-gateway"
 

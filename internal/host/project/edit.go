@@ -18,6 +18,8 @@ type Change struct {
 	// Path are the keys that lead to the value.
 	Path  []string
 	Value string
+	// List replaces Value if it is not nil.
+	List []string
 	// Plain writes a number or a boolean. Otherwise the value is text.
 	Plain bool
 }
@@ -32,6 +34,12 @@ func (c *Config) Edit(changes []Change) (before, after []byte, err error) {
 		return nil, nil, problem.New(problem.ConfigInvalid, "cannot change %s", c.editable()).Because(err)
 	}
 	return before, after, nil
+}
+
+// Lines returns changes as the text of a pawskind.yaml that has nothing else.
+func Lines(changes []Change) string {
+	text, _ := edit(nil, changes) // only a given text can be invalid
+	return string(text)
 }
 
 // Rewrite replaces pawskind.yaml and reads it again, with the variables and flags of this command.
@@ -77,12 +85,20 @@ func edit(content []byte, changes []Change) ([]byte, error) {
 	for _, change := range changes {
 		node := document.Content[0]
 		for _, key := range change.Path[:len(change.Path)-1] {
-			node = child(node, key, yaml.MappingNode)
+			if node = child(node, key, yaml.MappingNode); node.Tag == "!!null" { // a key without a value
+				node.Kind, node.Tag, node.Value = yaml.MappingNode, "", ""
+			}
 		}
 		value := child(node, change.Path[len(change.Path)-1], yaml.ScalarNode)
-		value.Value, value.Tag, value.Style = change.Value, "!!str", 0
+		value.Kind, value.Value, value.Tag, value.Style, value.Content = yaml.ScalarNode, change.Value, "!!str", 0, nil
 		if change.Plain {
 			value.Tag = ""
+		}
+		if change.List != nil {
+			value.Kind, value.Tag, value.Style = yaml.SequenceNode, "", yaml.FlowStyle
+		}
+		for _, item := range change.List {
+			value.Content = append(value.Content, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: item})
 		}
 	}
 	var out bytes.Buffer

@@ -2,7 +2,9 @@ package app
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -36,6 +38,12 @@ type Symptoms struct {
 	Project
 }
 
+// httpError matches what curl and wget print for an error status.
+var httpError = regexp.MustCompile(`(?i)\b(error:?|HTTP/[\d.]+) [45]\d\d\b`)
+
+// Answers reports whether the app answers its health check, with an error status.
+func (s Symptoms) Answers() bool { return httpError.MatchString(s.Check) }
+
 // Host is a name that apps can connect to.
 type Host struct {
 	Name string
@@ -66,7 +74,32 @@ type Finding struct {
 	// Count is the number of such messages, and Last is the time of the newest one.
 	Count int       `json:"count,omitempty"`
 	Last  time.Time `json:"last,omitzero"`
+	// Fix has the settings of the app in pawskind.yaml that carry out the remedy, if they are known.
+	Fix []Setting `json:"fix,omitempty"`
+	// Topic is set for causes that settings can cure. Subject is their port or table.
+	Topic   Topic  `json:"-"`
+	Subject string `json:"-"`
 }
+
+// Setting is a key of an app in pawskind.yaml, with a value or a list.
+type Setting struct {
+	Path  []string `json:"path"`
+	Value string   `json:"value,omitempty"`
+	List  []string `json:"list,omitempty"`
+}
+
+// Topic is a kind of cause.
+type Topic string
+
+// Topics of findings.
+const (
+	// TopicPort is an app that listens on another port, and TopicLocalhost one that expects another app in its own pod.
+	TopicPort      Topic = "port"
+	TopicLocalhost Topic = "localhost"
+	// TopicCheck is a health check that fails, and TopicTable a table that no known migration creates.
+	TopicCheck Topic = "check"
+	TopicTable Topic = "table"
+)
 
 func (f Finding) String() string { return f.Cause + ": " + f.Remedy }
 
@@ -84,10 +117,11 @@ func Diagnose(app v1alpha1.AppSpec, s Symptoms) []Finding {
 	}
 	if !s.Ready {
 		found = append(found, diagnosePort(app, s)...)
-		if Container(app).HealthCheck != nil && s.Check != "" {
+		wrongPort := slices.ContainsFunc(found, func(f Finding) bool { return f.Topic == TopicPort }) // so it cannot connect
+		if Container(app).HealthCheck != nil && s.Check != "" && !wrongPort {
 			found = append(found, Finding{
-				App: app.Name, Cause: logs.Plain(s.Check),
-				Remedy: "correct healthcheck in the Compose file, or install what it calls",
+				App: app.Name, Cause: logs.Plain(s.Check), Topic: TopicCheck,
+				Remedy: "end the other causes first, if there are any. Or correct healthcheck, or install what it calls",
 			})
 		}
 	}
@@ -128,6 +162,7 @@ func diagnosePort(app v1alpha1.AppSpec, s Symptoms) []Finding {
 			}
 			add(fmt.Sprintf("it listens on port %d, but port is %d", s.Listening[other], port),
 				fmt.Sprintf("set port: %d for %s in pawskind.yaml", s.Listening[other], app.Name))
+			found[0].Topic, found[0].Subject = TopicPort, strconv.Itoa(s.Listening[other])
 		}
 	}
 	return found

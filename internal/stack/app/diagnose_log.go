@@ -32,6 +32,9 @@ type advice struct {
 	cause, remedy string
 	// passes is set for errors that end without a change, such as a refused connection during a failover.
 	passes bool
+	// topic and subject are those of the finding.
+	topic   Topic
+	subject string
 }
 
 // logRules are in the order in which their causes are reported. A message counts for the first rule that matches.
@@ -78,6 +81,7 @@ func (s subject) readLog() []Finding {
 		}
 		e := &entries[i]
 		e.Remedy, e.Evidence, e.passes = a.remedy, evidence, a.passes
+		e.Topic, e.Subject = a.topic, a.subject
 		e.Count++
 		e.Last = record.Time
 	}
@@ -134,8 +138,12 @@ const (
 )
 
 // isOver reports whether an error that ends without a change has ended: the last one is not recent, and the app has
-// logged something else since. An app that is not ready has not recovered.
+// logged something else since. An app that is not ready has not recovered, unless it answers its health check
+// without that error.
 func (s subject) isOver(last time.Time) bool {
+	if s.Answers() && s.Now.Sub(last) > recent {
+		return true
+	}
 	return s.Ready && s.Now.Sub(last) > recent && len(s.Log) > 0 &&
 		s.Log[len(s.Log)-1].Time.Sub(last) > sameMoment
 }

@@ -17,7 +17,7 @@ var connectionRules = []logRule{
 				return advice{}
 			}
 			return advice{
-				cause: "it looks for another app at localhost:" + facts["port"],
+				cause: "it expects another app at localhost:" + facts["port"], topic: TopicLocalhost, subject: facts["port"],
 				remedy: "use the app's name as the host, such as http://backend:" + facts["port"] +
 					". Next.js takes such addresses when it is built, so set them in env",
 			}
@@ -154,18 +154,18 @@ func (s subject) onLocalhost(port string) advice {
 	switch {
 	case server.variable != "":
 		return advice{
-			cause: "it looks for a database on localhost",
+			cause: "it expects a database on localhost",
 			remedy: fmt.Sprintf("set the host from the variable %s, or name it in %s",
 				server.variable, s.setting("localhost")),
 		}
 	case server.name != "":
 		return advice{
-			cause:  fmt.Sprintf("it looks for %s on localhost", server.name),
+			cause:  fmt.Sprintf("it expects %s on localhost", server.name),
 			remedy: "use the name of its service as the host in " + s.setting("localhost"),
 		}
 	}
 	return advice{
-		cause:  "it looks for another service at localhost:" + port,
+		cause: "it expects another service at localhost:" + port, topic: TopicLocalhost, subject: port,
 		remedy: "use the name of that service as the host in " + s.setting("localhost"),
 	}
 }

@@ -3,17 +3,17 @@ package app
 import "testing"
 
 func TestConnectionRules_OnLocalhost(t *testing.T) {
-	const postgres = "it looks for a database on localhost: set the host from the variable PGHOST, " +
+	const postgres = "it expects a database on localhost: set the host from the variable PGHOST, " +
 		"or name it in env of shop in pawskind.yaml"
 	checkRules(t, Symptoms{}, map[string]ruleCase{
 		"Redis": {
 			"Error: connect ECONNREFUSED 127.0.0.1:6379",
-			"it looks for a database on localhost: set the host from the variable REDIS_HOST, " +
+			"it expects a database on localhost: set the host from the variable REDIS_HOST, " +
 				"or name it in env of shop in pawskind.yaml",
 		},
 		"proxy": {
 			"Failed to proxy http://localhost:8086/api [AggregateError: ] { code: 'ECONNREFUSED' }",
-			"it looks for another app at localhost:8086: use the app's name as the host, such as http://backend:8086. " +
+			"it expects another app at localhost:8086: use the app's name as the host, such as http://backend:8086. " +
 				"Next.js takes such addresses when it is built, so set them in env",
 		},
 		"JDBC": {"Connection to localhost:5432 refused. Check that the hostname and port are correct", postgres},
@@ -35,7 +35,7 @@ func TestConnectionRules_OnLocalhost(t *testing.T) {
 		},
 		"MySQL": {
 			"dial tcp 127.0.0.1:3306: connect: connection refused",
-			"it looks for MySQL on localhost: " +
+			"it expects MySQL on localhost: " +
 				"use the name of its service as the host in env of shop in pawskind.yaml",
 		},
 	})

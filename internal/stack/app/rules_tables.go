@@ -31,6 +31,8 @@ var tableRules = []logRule{
 				a.cause = "it has migrations that were not applied"
 			case historyTable.MatchString(facts["table"]):
 				return advice{} // the first migration creates it
+			case !s.SQL && s.Migration == "":
+				a.topic, a.subject = TopicTable, facts["table"]
 			}
 			return a
 		},

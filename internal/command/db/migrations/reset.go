@@ -64,6 +64,15 @@ func (r *Reset) Run(ctx context.Context, out Output) error {
 			return err
 		}
 	}
+	if declared := initdb.AllDeclared(r.Config, e); declared != nil {
+		leader, err := r.Leader(ctx, naming.Postgres)
+		if err == nil {
+			_, err = declared.Run(ctx, leader, func(name string) { r.Notify("Running %s", name) })
+		}
+		if err != nil {
+			return err
+		}
+	}
 	if err := r.makeTables(ctx, out); err != nil {
 		return err
 	}
