@@ -7,6 +7,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -60,8 +61,18 @@ func addContainer(spec *v1alpha1.AppSpec, a project.App, stack project.Stack, ro
 	for _, h := range c.Hosts {
 		spec.Container.Hosts = append(spec.Container.Hosts, v1alpha1.AppHostSpec{Name: h.Name, Address: h.Address})
 	}
+	for _, group := range c.Groups {
+		if number, err := strconv.ParseInt(group, 10, 64); err == nil { // only the image knows the names
+			addGroups(spec.Container, number)
+		}
+	}
 	addRights(spec.Container, a)
 	addVariables(spec, a, stack)
+}
+
+// addGroups gives a service further groups, each once.
+func addGroups(c *v1alpha1.AppContainerSpec, groups ...int64) {
+	c.Groups = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Groups, groups))))
 }
 
 // addRights gives a service the capabilities that it asks for. Special rights need the consent of pawskind.yaml.
@@ -181,6 +192,7 @@ func CompleteContainer(spec *v1alpha1.AppSpec, a project.App, image build.Image)
 	if image.User >= 0 {
 		c.User, c.Group = &image.User, &image.Group
 	}
+	addGroups(c, image.Groups...)
 	switch {
 	case a.Entrypoint != nil && len(a.Entrypoint) == 0: // Kubernetes has no empty entrypoint
 		spec.Command, spec.Args = a.Command, nil

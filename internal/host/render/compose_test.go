@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/images/build"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/compose"
 )
@@ -115,4 +116,12 @@ func TestVariables_CanHaveNamesThatKeysOfASecretCannot(t *testing.T) {
 		}
 	}
 	require.Fail(t, "the Secret is missing")
+}
+
+func TestCompleteContainer_AddsTheGroupsThatOnlyTheImageKnows(t *testing.T) {
+	a := project.App{Name: "web", Container: &project.Container{Groups: []string{"4321", "staff"}}}
+	spec := appSpec(a, project.Stack{}, "/")
+	require.Equal(t, []int64{4321}, spec.Container.Groups, "a dry run has no image")
+	CompleteContainer(&spec, a, build.Image{User: -1, Groups: []int64{4321, 50}})
+	require.Equal(t, []int64{50, 4321}, spec.Container.Groups)
 }

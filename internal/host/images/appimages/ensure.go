@@ -100,7 +100,7 @@ func (b *Builder) imageOf(ctx context.Context, app project.App) (build.Image, er
 	if app.Container != nil {
 		key = fmt.Sprintf("%q", []any{
 			app.Kind, app.Path, app.Dockerfile, app.DockerfileText, app.Target, app.BuildArgs, app.Image, app.Container.User,
-			slices.Sorted(maps.Keys(app.Uses)), slices.Sorted(maps.Keys(app.BuildSecrets)),
+			app.Container.Groups, slices.Sorted(maps.Keys(app.Uses)), slices.Sorted(maps.Keys(app.BuildSecrets)),
 		})
 		if image, found := b.built[key]; found {
 			return image, nil

@@ -49,6 +49,8 @@ type Image struct {
 	// User and Group are the numeric ones that the image runs as. They are never root. For an app with a container of
 	// its own they are those of its Compose file or image, and -1 if neither names any.
 	User, Group int64
+	// Groups are the numbers of a service's further groups.
+	Groups []int64
 	// UserName is the image's own user, and Digest its name in a registry with its digest. Both can be empty.
 	UserName, Digest string
 	// Entrypoint, Command and HealthCheck are known only for an app with a container of its own.

@@ -29,7 +29,7 @@ func (b *Builder) plain(ctx context.Context, app project.App, made string) (Imag
 	image.Entrypoint, image.Command, image.HealthCheck = c.Config.Entrypoint, c.Config.Cmd, c.Config.Healthcheck
 	image.User, image.Group, image.UserName, image.Digest = -1, -1, c.Config.User, append(c.RepoDigests, "")[0]
 	wanted := cmp.Or(app.Container.User, c.Config.User) // kubelet would take the image's user without its group
-	if wanted == "" {
+	if wanted == "" && len(app.Container.Groups) == 0 {
 		return image, nil
 	}
 	files, err := b.open(ctx, made)
@@ -37,7 +37,14 @@ func (b *Builder) plain(ctx context.Context, app project.App, made string) (Imag
 		return Image{}, err
 	}
 	defer files.close()
-	user, group, err := resolve(wanted, files.read(ctx, "/etc/passwd"), files.read(ctx, "/etc/group"))
+	groups := files.read(ctx, "/etc/group")
+	if image.Groups, err = resolveGroups(app.Container.Groups, groups); err != nil {
+		return Image{}, fmt.Errorf("image %s: %w", made, err)
+	}
+	if wanted == "" {
+		return image, nil
+	}
+	user, group, err := resolve(wanted, files.read(ctx, "/etc/passwd"), groups)
 	if err != nil {
 		return Image{}, fmt.Errorf("image %s: %w", made, err)
 	}

@@ -35,16 +35,34 @@ func resolve(user, passwd, groups string) (uid, gid int, err error) {
 	if group == "" {
 		return uid, gid, nil
 	}
-	gid, err = strconv.Atoi(group)
+	gid, err = resolveGroup(group, groups)
+	return uid, gid, err
+}
+
+// resolveGroup returns the number of a group, which is given by its name or its number.
+func resolveGroup(group, groups string) (int, error) {
+	gid, err := strconv.Atoi(group)
 	for line := range strings.Lines(groups) {
 		if fields := strings.Split(line, ":"); len(fields) > 2 && fields[0] == group {
 			gid, err = strconv.Atoi(fields[2])
 		}
 	}
 	if err != nil {
-		return 0, 0, fmt.Errorf("/etc/group has no group %s", group)
+		return 0, fmt.Errorf("/etc/group has no group %s", group)
 	}
-	return uid, gid, nil
+	return gid, nil
+}
+
+// resolveGroups returns the numbers of several groups.
+func resolveGroups(names []string, groups string) (numbers []int64, err error) {
+	for _, name := range names {
+		gid, err := resolveGroup(name, groups)
+		if err != nil {
+			return nil, err
+		}
+		numbers = append(numbers, int64(gid))
+	}
+	return numbers, nil
 }
 
 // nginxFolders are where nginx writes temporary files. Its images do not declare them as volumes.

@@ -72,3 +72,12 @@ func TestConfigImage(t *testing.T) {
 		Volumes: []string{"/data"}, Way: "why",
 	}, c.image("a:1"))
 }
+
+func TestResolveGroups_TakesNamesAndNumbers(t *testing.T) {
+	const groups = "root:x:0:\nstaff:x:50:node\n"
+	numbers, err := resolveGroups([]string{"staff", "4321"}, groups)
+	require.NoError(t, err)
+	require.Equal(t, []int64{50, 4321}, numbers)
+	_, err = resolveGroups([]string{"docker"}, groups)
+	require.EqualError(t, err, "/etc/group has no group docker")
+}
