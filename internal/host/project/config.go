@@ -195,7 +195,7 @@ func At(root string) *Config {
 // With returns the configuration with what the project's files declare, and with the host ports that follow from them.
 func (c *Config) With(stack Stack, unread error) *Config {
 	whole := *c.WithoutStack()
-	whole.settings, whole.Stack, whole.chosen = c.WithoutStack(), stack, map[string]int{}
+	whole.settings, whole.Stack, whole.chosen = c.WithoutStack(), stack.withOwnPorts(), map[string]int{}
 	maps.Copy(whole.chosen, c.chosen)
 	whole.Unread = cmp.Or(unread, whole.choosePorts())
 	return &whole

@@ -105,6 +105,22 @@ func (c *Config) eachPort(visit func(name string, number *int, port HostPort)) {
 	}
 }
 
+// withOwnPorts returns a copy whose host ports and notes can change without a change of the original.
+func (s Stack) withOwnPorts() Stack {
+	s.Apps, s.Routes, s.Notes = slices.Clone(s.Apps), slices.Clone(s.Routes), slices.Clone(s.Notes)
+	for i, app := range s.Apps {
+		if app.Container != nil {
+			own := *app.Container
+			own.Ports = slices.Clone(own.Ports)
+			s.Apps[i].Container = &own
+		}
+	}
+	for i := range s.Routes {
+		s.Routes[i].Ports = slices.Clone(s.Routes[i].Ports)
+	}
+	return s
+}
+
 // adoptPorts gives the databases the host ports that the project's files publish, unless the user has set them. One
 // that the files do not publish makes way for the apps. It returns the keys of the ports that nobody has asked for.
 func (c *Config) adoptPorts() (unasked []string) {

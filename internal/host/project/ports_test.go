@@ -41,3 +41,15 @@ func TestWith_MakesRoomForRoutes(t *testing.T) {
 	require.Equal(t, 15432, c.Ports.Postgres)
 	require.Equal(t, []RoutePort{{HostPort: 5432}, {}}, c.Stack.Routes[0].Ports, "the user's setting counts first")
 }
+
+func TestWith_LeavesThePortsOfItsArgument(t *testing.T) {
+	c, err := Load(t.TempDir(), nil, map[string]string{"ports": AutoPorts})
+	require.NoError(t, err)
+	stack := Stack{
+		Apps:   []App{{Name: "web", HostPort: 3000, Container: &Container{Ports: []Port{{Port: 1, HostPort: 3001}}}}},
+		Routes: []Route{{Ports: []RoutePort{{HostPort: 3002}}}},
+	}
+	require.NotEqual(t, 3000, c.With(stack, nil).HostPort("web"))
+	require.Equal(t, []int{3000, 3001, 3002},
+		[]int{stack.Apps[0].HostPort, stack.Apps[0].OtherPorts()[0].HostPort, stack.Routes[0].Ports[0].HostPort})
+}
