@@ -119,6 +119,17 @@ func TestRead_NamesWhatIsMissing(t *testing.T) {
 	}
 }
 
+func TestRead_NamesTheFileOfAnErrorOnce(t *testing.T) {
+	for _, content := range []string{"services:\n  a: [\n", "services: {a: {image: a, prots: []}}"} {
+		_, err := Read(t.Context(), write(t, map[string]string{"compose.yaml": content}), "compose.yaml", Databases{})
+		require.Error(t, err)
+		require.Equal(t, 1, strings.Count(err.Error(), "compose.yaml"), err.Error())
+	}
+	root := write(t, map[string]string{"compose.yaml": "services: {a: {image: a}}", "compose.override.yaml": "a: [\n"})
+	_, err := Read(t.Context(), root, "compose.yaml", Databases{})
+	require.ErrorContains(t, err, "compose.override.yaml: ")
+}
+
 func TestRead_ErrorsHaveNoSecrets(t *testing.T) {
 	service := "services:\n  a:\n    image: a\n"
 	for name, files := range map[string]map[string]string{

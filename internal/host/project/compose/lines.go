@@ -37,16 +37,16 @@ func readLines(root string, files []string) (lines, error) {
 		if err != nil {
 			return l, err
 		}
-		var node yaml.Node
-		if err := yamltree.Unmarshal(text, &node); err != nil {
-			return l, fmt.Errorf("%s: %w", filepath.Base(file), err)
-		}
-		if root := yamltree.Content(&node); root.Kind != yaml.MappingNode {
-			return l, fmt.Errorf("%s is not a Compose file", filepath.Base(file))
-		}
 		name, err := filepath.Rel(root, file)
 		if err != nil {
 			name = file
+		}
+		var node yaml.Node
+		if err := yamltree.Unmarshal(text, &node); err != nil {
+			return l, fmt.Errorf("%s: %w", name, err)
+		}
+		if root := yamltree.Content(&node); root.Kind != yaml.MappingNode {
+			return l, fmt.Errorf("%s is not a Compose file", filepath.Base(file))
 		}
 		l.files = append(l.files, document{name, &node})
 	}

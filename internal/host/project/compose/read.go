@@ -177,6 +177,11 @@ func load(ctx context.Context, b *budget.Budget, q request) (*Project, error) {
 		}
 	}
 	if err != nil {
+		for _, prefix := range []string{"validating ", "failed to parse "} { // the problem names the file already
+			if rest, found := strings.CutPrefix(err.Error(), prefix+location+": "); found {
+				err = errors.New(rest)
+			}
+		}
 		return nil, lines.withUnset(unreadable(file, err), options.Environment)
 	}
 	return &Project{loaded, root, lines, append(named, options.ConfigPaths...)}, nil
@@ -267,7 +272,7 @@ func unreadable(file string, err error) error {
 	if refusal, found := errors.AsType[*problem.Problem](err); found { // of the gate
 		return refusal
 	}
-	text := quoted.ReplaceAllString(err.Error(), "$1")
+	text := strings.TrimPrefix(quoted.ReplaceAllString(err.Error(), "$1"), file+": ")
 	p := problem.New(problem.ComposeInvalid, "cannot read %s", file).Because(errors.New(text))
 	if match := missingEnvFile.FindStringSubmatch(text); match != nil {
 		p = p.Do("%s", createRemedy(match[1]))
