@@ -82,7 +82,7 @@ func readStack(ctx context.Context, config *project.Config, data string) (projec
 	}
 	if joined != nil {
 		stack, err = compose.ReadWith(ctx, config.Root, joined.File, config.ComposeOptions,
-			compose.Databases{Choices: config.Databases, Joined: joined.Name})
+			compose.Databases{Choices: config.Databases, Joined: joined.Name, Settings: config})
 		if err == nil && stack.Postgres == nil && stack.Redis == nil {
 			err = problem.New(problem.ComposeInvalid, "%s has no database that pawskind can replace", joined.File)
 		}
@@ -102,8 +102,9 @@ func readStack(ctx context.Context, config *project.Config, data string) (projec
 			return stack, problem.New(problem.ComposeInvalid, "cannot find %s", config.Compose).Because(err)
 		}
 		if stack, err = compose.ReadWith(ctx, config.Root, file, config.ComposeOptions, compose.Databases{
-			Choices: config.Databases,
-			Stored:  render.StoredDatabases(data, config.Namespace),
+			Choices:  config.Databases,
+			Stored:   render.StoredDatabases(data, config.Namespace),
+			Settings: config,
 		}); err != nil {
 			return stack, err
 		}

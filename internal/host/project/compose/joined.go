@@ -68,6 +68,7 @@ func isProvided(s types.ServiceConfig) bool {
 
 // joined returns only the databases, for apps that stay in Docker Compose.
 func (r *reader) joined() project.Stack {
+	r.assignHostPorts(slices.DeleteFunc(r.names(), func(name string) bool { return r.roles[name] == "" }))
 	s := project.Stack{Postgres: r.postgres(), Redis: r.redis(), Networks: r.networks(), Staying: map[string][]int{}}
 	r.addRoutes(&s)
 	r.noteJoinedRoutes(s)

@@ -47,19 +47,12 @@ func (r *reader) ports(app *project.App, s types.ServiceConfig) {
 	}
 }
 
-// published returns the ports that a service publishes on this machine. One without a number there gets its own.
+// published returns the ports that a service publishes on this machine.
 func (r *reader) published(s types.ServiceConfig) []project.Port {
 	var list []project.Port
 	for _, p := range s.Ports {
 		port := project.Port{Port: int(p.Target), UDP: p.Protocol == "udp"}
-		first, _, _ := strings.Cut(p.Published, "-")
-		port.HostPort, _ = strconv.Atoi(first)
-		if port.HostPort == 0 {
-			port.HostPort = port.Port
-			if port.HostPort < 1024 {
-				port.HostPort += 8000
-			}
-		}
+		port.HostPort, _ = strconv.Atoi(p.Published)
 		if !slices.Contains(list, port) {
 			list = append(list, port)
 		}

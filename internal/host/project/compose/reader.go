@@ -20,6 +20,7 @@ type reader struct {
 	root, real string
 	project    *types.Project
 	lines      lines
+	settings   *project.Config
 	// apps are the names that services have as apps.
 	apps map[string]string
 	// roles are the services that a database of the environment replaces: postgres, redis or etcd.
@@ -41,6 +42,7 @@ func newReader(b *budget.Budget, loaded *Project, databases Databases) *reader {
 	r := &reader{
 		budget: b, root: loaded.root, real: loaded.root, project: loaded.Project, lines: loaded.lines,
 		apps: map[string]string{}, roles: map[string]string{}, replaced: map[string][]*member{},
+		settings: cmp.Or(databases.Settings, project.At(loaded.root)),
 	}
 	if real, err := filepath.EvalSymlinks(r.root); err == nil {
 		r.real = real
@@ -69,6 +71,7 @@ func (r *reader) nameApps() {
 // stack translates all services, in the order of the files.
 func (r *reader) stack() project.Stack {
 	var s project.Stack
+	r.assignHostPorts(r.names())
 	for _, v := range r.lines.unset(r.project.Environment, r.project.DisabledServiceNames()) {
 		r.note(v.place, "%s has no value. Set it in .env or in the shell", v.name)
 	}

@@ -17,6 +17,8 @@ type Databases struct {
 	Joined string
 	// Stored returns where a service has its data. It is nil if there is no data.
 	Stored func(service string) Place
+	// Settings are those of pawskind.yaml, or nil for the defaults. Notes and free host ports depend on them.
+	Settings *project.Config
 }
 
 // Place is where the data of a database is.

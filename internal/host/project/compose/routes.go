@@ -103,10 +103,16 @@ func (r *reader) addRoutes(s *project.Stack) {
 	databases := map[string]*project.Database{postgres: s.Postgres, redis: s.Redis}
 	members := slices.Concat(r.replaced[postgres], r.replaced[redis], r.proxies)
 	ports, lost := map[*member][]project.RoutePort{}, map[*member][]int{}
+	var further []project.Route
 	for _, m := range slices.Concat(r.proxies, members) { // users know the proxy's port best
 		if ports[m] == nil {
 			ports[m] = r.portsOf(m)
-			lost[m] = append(publish(m, ports[m], databases), r.missedPorts(m, ports[m])...)
+			more, missing := publish(m, ports[m], databases)
+			lost[m] = append(missing, r.missedPorts(m, ports[m])...)
+			for _, p := range more {
+				name := fmt.Sprintf("%s-%d", r.apps[m.Name], p.HostPort)
+				further = append(further, project.Route{Name: name, Service: m.Name, Ports: []project.RoutePort{p}})
+			}
 		}
 	}
 	for _, m := range members {
@@ -130,6 +136,7 @@ func (r *reader) addRoutes(s *project.Stack) {
 	s.Routes = slices.DeleteFunc(s.Routes, func(route project.Route) bool {
 		return len(route.Aliases) == 0 && !slices.ContainsFunc(route.Ports, isPublished)
 	})
+	s.Routes = append(s.Routes, further...)
 	r.noteLostPorts(members, lost)
 }
 
@@ -151,14 +158,15 @@ func appendNew(list []string, values ...string) []string {
 	return list
 }
 
-// publish gives the host ports of a service to its database or to its ports. It returns the ports that remain without
-// theirs.
-func publish(m *member, ports []project.RoutePort, databases map[string]*project.Database) (lost []int) {
+// publish gives the host ports of a service to its database or to its ports. It returns the further host ports of a
+// port that has one already, and the ports that lead nowhere.
+func publish(
+	m *member, ports []project.RoutePort, databases map[string]*project.Database,
+) (further []project.RoutePort, lost []int) {
 	for _, p := range m.Ports {
-		first, _, _ := strings.Cut(p.Published, "-")
-		host, _ := strconv.Atoi(first)
+		host, _ := strconv.Atoi(p.Published)
 		i := slices.IndexFunc(ports, func(port project.RoutePort) bool { return port.Port == int(p.Target) })
-		if i < 0 {
+		if i < 0 || p.Protocol == "udp" {
 			lost = append(lost, int(p.Target))
 			continue
 		}
@@ -169,11 +177,11 @@ func publish(m *member, ports []project.RoutePort, databases map[string]*project
 			d.Port = host
 		case ports[i].HostPort == 0:
 			ports[i].HostPort = host
-		default:
-			lost = append(lost, host)
+		case !slices.ContainsFunc(further, func(other project.RoutePort) bool { return other.HostPort == host }):
+			further = append(further, project.RoutePort{Port: ports[i].Port, To: ports[i].To, HostPort: host})
 		}
 	}
-	return lost
+	return further, lost
 }
 
 var hostAndPort = regexp.MustCompile(`([\w.-]+):(\d+)\b`)
