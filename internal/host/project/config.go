@@ -201,5 +201,15 @@ func (c *Config) With(stack Stack, unread error) *Config {
 	return &whole
 }
 
+// SetsSpec reports whether spec of pawskind.yaml has a key, which is given with the keys above it.
+func (c *Config) SetsSpec(keys ...string) bool {
+	var value any = c.Spec
+	for _, key := range keys {
+		inner, _ := value.(map[string]any)
+		value = inner[key]
+	}
+	return value != nil
+}
+
 // WithoutStack returns the configuration as it was before With.
 func (c *Config) WithoutStack() *Config { return cmp.Or(c.settings, c) }

@@ -176,7 +176,7 @@ func containerLimits(cpu, memory string) *corev1.ResourceRequirements {
 }
 
 func healthCheck(check *project.HealthCheck) *v1alpha1.AppHealthCheckSpec {
-	if check == nil || len(check.Command) == 0 {
+	if check == nil || check.Disabled || len(check.Command) == 0 {
 		return nil
 	}
 	return &v1alpha1.AppHealthCheckSpec{

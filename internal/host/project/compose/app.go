@@ -43,7 +43,6 @@ func (r *reader) app(s types.ServiceConfig) (project.App, bool) {
 		app.Replicas = replicas
 	}
 	app.CPU, app.Memory = Limits(s)
-	r.noteFields(s)
 	return app, true
 }
 
@@ -75,7 +74,8 @@ func (r *reader) builderOf(s types.ServiceConfig) *types.ServiceConfig {
 	}
 	for _, name := range r.names() {
 		other := r.project.Services[name]
-		if other.Build != nil && other.Image != "" && fullImage(other.Image) == fullImage(s.Image) {
+		if other.Build != nil && slices.ContainsFunc(append([]string{other.Image}, other.Build.Tags...),
+			func(image string) bool { return image != "" && fullImage(image) == fullImage(s.Image) }) {
 			return &other
 		}
 	}

@@ -153,6 +153,7 @@ func (r *reader) rename(apps []project.App, old, name string) {
 		}
 	}
 	if len(changed) > 0 {
+		r.renamed[old] = true
 		r.note(first, "%s has no fixed address in the environment. %s has its name %s instead",
 			name, strings.Join(changed, ", "), name)
 	}

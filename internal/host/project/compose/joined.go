@@ -72,6 +72,7 @@ func (r *reader) joined() project.Stack {
 	s := project.Stack{Postgres: r.postgres(), Redis: r.redis(), Networks: r.networks(), Staying: map[string][]int{}}
 	r.addRoutes(&s)
 	r.noteJoinedRoutes(s)
+	r.noteRemainder()
 	for _, d := range []*project.Database{s.Postgres, s.Redis} {
 		if d != nil {
 			d.Aliases = limitAliases(d.Aliases, nil)

@@ -7,108 +7,156 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
-// effect is what becomes of a key of a service.
-type effect string
+// This file keeps the account of the keys of a service. A key that no list has gets a note. Inner keys are written
+// with dots, and a key in a list stands for its inner keys. A test of package workspace compares the lists with what is
+// applied.
 
-const (
-	// translated keys have the same effect as with Docker Compose.
-	translated effect = "translated"
-	// withoutEffect are keys that change nothing for the programs of a service here.
-	withoutEffect effect = "without effect"
-	// noted keys change something with Docker Compose and nothing here. The user reads a note.
-	noted effect = "noted"
-	// refused keys mean that the service does not run. The user reads why.
-	refused effect = "refused"
-)
+// translatedKeys have their effect in an app, or a note of their own.
+var translatedKeys = strings.Fields(`name image command entrypoint environment env_file extends profiles provider
+	cap_add cap_drop container_name cpus expose extra_hosts group_add hostname init links mem_limit network_mode
+	privileged read_only restart scale security_opt shm_size stdin_open stop_grace_period sysctls tmpfs tty user
+	volumes_from working_dir
+	build.context build.dockerfile build.dockerfile_inline build.args build.target build.additional_contexts
+	build.secrets build.tags
+	configs.source configs.target secrets.source secrets.target
+	depends_on.condition depends_on.required
+	deploy.replicas deploy.resources.limits.cpus deploy.resources.limits.memory deploy.restart_policy.condition
+	develop.watch.path develop.watch.action develop.watch.target develop.watch.include develop.watch.ignore
+	healthcheck.test healthcheck.interval healthcheck.timeout healthcheck.retries healthcheck.disable
+	networks.aliases
+	ports.target ports.published ports.protocol ports.host_ip
+	volumes.type volumes.source volumes.target volumes.read_only volumes.image volumes.bind.create_host_path
+	volumes.tmpfs.size volumes.volume.subpath`)
 
-// fields has all keys of a service. A test fails if the library knows another one.
-var fields = map[string]effect{
-	"annotations": withoutEffect, "attach": withoutEffect, "blkio_config": noted, "build": translated,
-	"cap_add": translated, "cap_drop": translated, "cgroup": noted, "cgroup_parent": withoutEffect,
-	"command": translated, "configs": translated, "container_name": translated, "cpu_count": noted,
-	"cpu_percent": noted, "cpu_period": noted, "cpu_quota": noted, "cpu_rt_period": noted, "cpu_rt_runtime": noted,
-	"cpu_shares": withoutEffect, "cpus": translated, "cpuset": noted, "credential_spec": noted,
-	"depends_on": translated, "deploy": translated, "develop": translated, "device_cgroup_rules": noted,
-	"devices": noted, "dns": noted, "dns_opt": noted, "dns_search": noted, "dockerfile": withoutEffect,
-	"domainname": noted, "entrypoint": translated, "env_file": translated, "environment": translated,
-	"expose": translated, "extends": translated, "external_links": noted, "extra_hosts": translated, "gpus": noted,
-	"group_add": translated, "healthcheck": translated, "hostname": translated, "image": translated,
-	"init": translated, "ipc": noted, "isolation": withoutEffect, "label_file": withoutEffect,
-	"labels": withoutEffect, "links": translated, "log_driver": withoutEffect, "log_opt": withoutEffect,
-	"logging": withoutEffect, "mac_address": noted, "mem_limit": translated, "mem_reservation": withoutEffect,
-	"mem_swappiness": withoutEffect, "memswap_limit": withoutEffect, "models": noted, "name": translated,
-	"net": withoutEffect, "network_mode": translated, "networks": translated, "oom_kill_disable": withoutEffect,
-	"oom_score_adj": withoutEffect, "pid": noted, "pids_limit": withoutEffect, "platform": noted, "ports": translated,
-	"post_start": noted, "pre_start": noted, "pre_stop": noted, "privileged": translated, "profiles": translated,
-	"provider": refused, "pull_policy": withoutEffect, "pull_refresh_after": withoutEffect, "read_only": translated,
-	"restart": translated, "runtime": noted, "scale": translated, "secrets": translated, "security_opt": translated,
-	"shm_size": translated, "stdin_open": translated, "stop_grace_period": translated, "stop_signal": noted,
-	"storage_opt": withoutEffect, "sysctls": translated, "tmpfs": translated, "tty": translated,
-	"ulimits": withoutEffect, "umask": noted, "use_api_socket": noted, "user": translated, "userns_mode": noted,
-	"uts": noted, "volume_driver": withoutEffect, "volumes": translated, "volumes_from": translated,
-	"working_dir": translated,
-}
+// harmlessKeys change nothing that a program can observe with Docker Compose, or only its speed.
+var harmlessKeys = strings.Fields(`annotations attach labels label_file logging isolation
+	cpu_shares mem_reservation mem_swappiness
+	build.labels build.cache_from build.cache_to build.provenance build.sbom build.isolation
+	deploy.mode deploy.labels deploy.update_config deploy.rollback_config deploy.placement deploy.endpoint_mode
+	deploy.resources.reservations.cpus deploy.resources.reservations.memory
+	deploy.restart_policy.delay deploy.restart_policy.window
+	develop.watch.initial_sync healthcheck.start_period healthcheck.start_interval
+	ports.name ports.mode ports.app_protocol
+	volumes.consistency volumes.bind.selinux volumes.volume.labels`)
 
-// noteFields notes the keys of a service that have no effect here but would with Docker Compose.
-func (r *reader) noteFields(s types.ServiceConfig) {
-	eachField(reflect.ValueOf(s), func(key string, value reflect.Value) {
-		if key == "platform" && strings.HasSuffix(value.String(), runtime.GOARCH) {
-			return
-		}
-		if fields[key] == noted && isSet(value) {
-			r.note(r.lines.find(s.Name, key, ""), "%s of %s has no effect here", key, s.Name)
-		}
-	})
-	r.noteInnerFields(s)
-	if s.NetworkMode == "host" {
-		r.note(r.lines.find(s.Name, "network_mode", ""),
-			"%s runs in the network of the environment, not in the one of this machine", s.Name)
-	}
-}
-
-// innerFields are the keys below build and deploy that are translated, or change only speed, names and Swarm's placing.
-var innerFields = map[string]string{
-	"build": "context dockerfile dockerfile_inline args target additional_contexts secrets labels tags cache_from " +
-		"cache_to no_cache no_cache_filter pull provenance sbom ulimits isolation",
-	"deploy": "replicas resources restart_policy mode labels update_config rollback_config placement endpoint_mode",
-}
-
-// noteInnerFields notes the keys and values below those of a service that have no effect here.
-func (r *reader) noteInnerFields(s types.ServiceConfig) {
-	for key, part := range map[string]any{"build": s.Build, "deploy": s.Deploy} {
-		inner := reflect.ValueOf(part)
-		if inner.IsNil() {
-			continue
-		}
-		eachField(inner.Elem(), func(name string, value reflect.Value) {
-			if isSet(value) && !slices.Contains(strings.Fields(innerFields[key]), name) {
-				r.note(r.lines.find(s.Name, key, name), "%s.%s of %s has no effect here", key, name, s.Name)
+// unusedKeys returns the keys of a service that none of the known ones stands for, each once.
+func (r *reader) unusedKeys(s types.ServiceConfig, known []string) (keys []string) {
+	var visit func(prefix string, parent reflect.Value)
+	visit = func(prefix string, parent reflect.Value) {
+		eachField(parent, func(name string, value reflect.Value) {
+			key := prefix + name
+			switch {
+			case !isSet(value), slices.Contains(known, key):
+			case slices.ContainsFunc(known, func(other string) bool { return strings.HasPrefix(other, key+".") }):
+				for _, inner := range structures(value) {
+					visit(key+".", inner)
+				}
+			case !r.holdsAnyway(s, key, parent.Interface()):
+				keys = appendNew(keys, key)
 			}
 		})
 	}
-	if s.Deploy != nil && s.Deploy.Resources.Reservations != nil && len(s.Deploy.Resources.Reservations.Devices) > 0 {
-		r.note(r.lines.find(s.Name, "deploy", "devices"), "%s runs without the devices that it reserves", s.Name)
+	visit("", reflect.ValueOf(s))
+	slices.Sort(keys)
+	return keys
+}
+
+// holdsAnyway reports whether a key that is not translated asks for what happens here anyway. parent is the structure
+// that has the key.
+func (r *reader) holdsAnyway(s types.ServiceConfig, key string, parent any) bool {
+	switch p := parent.(type) {
+	case types.ServiceDependency: // a replaced database stays reachable while it is updated
+		return !slices.ContainsFunc(sortedKeys(s.DependsOn), func(name string) bool {
+			return s.DependsOn[name].Restart && r.roles[name] == ""
+		})
+	case types.ServiceSecretConfig: // a file keeps its owner and mode with Docker Compose, too
+		return r.project.Secrets[p.Source].File != ""
+	case types.ServiceConfigObjConfig:
+		return r.project.Configs[p.Source].File != ""
+	case types.ServiceVolumeBind:
+		return key == "volumes.bind.propagation" && strings.HasSuffix(p.Propagation, "private")
+	case types.ServiceVolumeTmpfs:
+		return p.Mode&0o777 == 0o777
+	case types.ServiceNetworkConfig:
+		return key == "networks.ipv4_address" && r.renamed[p.Ipv4Address]
+	}
+	switch key {
+	case "platform":
+		return slices.Contains(strings.Split(s.Platform, "/"), runtime.GOARCH)
+	case "pull_policy":
+		return s.PullPolicy == types.PullPolicyMissing || s.PullPolicy == types.PullPolicyIfNotPresent ||
+			r.builderOf(s) != nil && (s.PullPolicy == types.PullPolicyBuild || s.PullPolicy == types.PullPolicyNever)
+	}
+	return false
+}
+
+// noteUnusedKeys notes the keys of apps that have no effect here, each once with all its services.
+func (r *reader) noteUnusedKeys(apps []project.App) {
+	services := map[string][]string{}
+	for _, app := range apps {
+		s := r.project.Services[r.serviceOf(app.Name)]
+		for _, key := range r.unusedKeys(s, slices.Concat(translatedKeys, harmlessKeys)) {
+			services[key] = append(services[key], s.Name)
+		}
+		r.noteUnusedValues(s)
+	}
+	for _, key := range sortedKeys(services) {
+		r.note(r.lines.findInner(services[key][0], key), "%s of %s has no effect here", key, shorten(services[key]))
+	}
+}
+
+var restartPolicies = []string{"", "no", "always", "on-failure", "unless-stopped"}
+
+// noteUnusedValues notes the values of translated keys that have no effect here.
+func (r *reader) noteUnusedValues(s types.ServiceConfig) {
+	at := func(key string) place { return r.lines.find(s.Name, key, "") }
+	if s.NetworkMode == "host" {
+		r.note(at("network_mode"), "%s runs in the network of the environment, not in the one of this machine", s.Name)
+	} else if s.NetworkMode != "" {
+		r.note(at("network_mode"), "%s runs in the network of the environment, not with network_mode %s",
+			s.Name, s.NetworkMode)
 	}
 	for _, option := range s.SecurityOpt {
 		if !strings.HasPrefix(option, "no-new-privileges") {
 			r.note(r.lines.find(s.Name, "security_opt", option), "%s runs without the option %s", s.Name, option)
 		}
 	}
-	if policy, _, _ := strings.Cut(s.Restart, ":"); !slices.Contains(restartPolicies, policy) {
-		r.note(r.lines.find(s.Name, "restart", ""), "restart of %s must be one of %s; on-failure is used", s.Name,
+	if policy, attempts, _ := strings.Cut(s.Restart, ":"); !slices.Contains(restartPolicies, policy) {
+		r.note(at("restart"), "restart of %s must be one of %s; on-failure is used", s.Name,
 			strings.Join(restartPolicies[1:], ", "))
+	} else if attempts != "" {
+		r.note(at("restart"), "%s starts again after each failure, not only %s times", s.Name, attempts)
+	}
+	if s.Hostname != "" && !label.MatchString(s.Hostname) {
+		r.note(at("hostname"), "hostname in %s returns the name of its pod, not %s. To set it, use only lower-case "+
+			"letters, digits and dashes", s.Name, s.Hostname)
 	}
 }
-
-var restartPolicies = []string{"", "no", "always", "on-failure", "unless-stopped"}
 
 func isSet(value reflect.Value) bool {
 	return !value.IsZero() && (value.Kind() != reflect.Slice && value.Kind() != reflect.Map || value.Len() > 0)
 }
 
-// eachField visits the keys of a service with their values, also those of embedded structures.
+// structures returns the structure that a value is or points to, or those of a list or a map.
+func structures(value reflect.Value) (list []reflect.Value) {
+	switch value.Kind() {
+	case reflect.Struct:
+		return append(list, value)
+	case reflect.Pointer:
+		return structures(value.Elem())
+	case reflect.Slice, reflect.Map:
+		for _, item := range value.Seq2() {
+			list = append(list, structures(item)...)
+		}
+	}
+	return list
+}
+
+// eachField visits the keys of a structure with their values, also those of embedded structures.
 func eachField(service reflect.Value, visit func(key string, value reflect.Value)) {
 	for i := range service.NumField() {
 		field := service.Type().Field(i)

@@ -73,6 +73,15 @@ func (l lines) find(service, key, text string) place {
 	return l.service(service)
 }
 
+// findInner returns the place of a key that can be inside others, such as deploy.resources.limits.pids.
+func (l lines) findInner(service, key string) place {
+	outer, inner, _ := strings.Cut(key, ".")
+	if at := l.find(service, outer, inner[strings.LastIndex(inner, ".")+1:]); at != l.service(service) {
+		return at
+	}
+	return l.find(service, outer, "")
+}
+
 // service returns the place of a service. One that another file defines has line 0 of the first file.
 func (l lines) service(service string) place {
 	for _, f := range l.files {

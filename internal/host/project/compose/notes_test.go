@@ -32,6 +32,8 @@ networks: {proxy: {external: true}}
 	require.Contains(t, notesOf(t, strings.Replace(file, "PORTS", "", 1)),
 		"No application publishes a port, and the network proxy")
 	require.NotContains(t, notesOf(t, strings.Replace(file, "PORTS", `, ports: ["80:80"]`, 1)), "publishes a port")
+	require.Empty(t, notesOf(t, `services: {cache: {image: "redis:7", ports: ["6390:6379"], networks: [shared]}}
+networks: {shared: {external: true}}`), "there is no application")
 }
 
 func TestNotes_SayWhatAProxyWithoutTheSocketMeans(t *testing.T) {

@@ -1,7 +1,6 @@
 package compose
 
 import (
-	"reflect"
 	"testing"
 
 	"github.com/compose-spec/compose-go/v2/types"
@@ -100,18 +99,6 @@ func TestLimits(t *testing.T) {
 	require.Equal(t, "1536Mi", memory)
 	require.Equal(t, "2Gi", quantity(2<<30))
 	require.Equal(t, "1000", quantity(1000))
-}
-
-// A new version of the library can bring new keys. Decide what each one means here: see effect.
-func TestFields_HasEachKeyOfAService(t *testing.T) {
-	known := map[string]bool{}
-	eachField(reflect.ValueOf(types.ServiceConfig{}), func(key string, _ reflect.Value) {
-		known[key] = true
-		require.Contains(t, fields, key)
-	})
-	for key := range fields {
-		require.True(t, known[key], "%s is no key of a service", key)
-	}
 }
 
 func TestRestartPolicy(t *testing.T) {

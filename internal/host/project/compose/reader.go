@@ -33,6 +33,8 @@ type reader struct {
 	replaced map[string][]*member
 	proxies  []*member
 	notes    []project.Note
+	// renamed are the fixed addresses that variables of apps name.
+	renamed map[string]bool
 	// buildReads are the files of the secrets of builds.
 	buildReads []project.Read
 }
@@ -42,7 +44,7 @@ func newReader(b *budget.Budget, loaded *Project, databases Databases) *reader {
 	r := &reader{
 		budget: b, root: loaded.root, real: loaded.root, project: loaded.Project, lines: loaded.lines,
 		apps: map[string]string{}, roles: map[string]string{}, replaced: map[string][]*member{},
-		settings: cmp.Or(databases.Settings, project.At(loaded.root)),
+		renamed: map[string]bool{}, settings: cmp.Or(databases.Settings, project.At(loaded.root)),
 	}
 	if real, err := filepath.EvalSymlinks(r.root); err == nil {
 		r.real = real
@@ -90,34 +92,19 @@ func (r *reader) stack() project.Stack {
 		}
 	}
 	s.Postgres, s.Redis, s.Etcd = r.postgres(), r.redis(), r.etcd()
-	r.noteRemainder()
 	r.routeByLabels(s.Apps)
 	r.noteOwnPorts(s.Apps)
 	r.addRoutes(&s)
 	r.noteRoutes(s)
 	r.connect(&s)
-	r.noteUnreachable()
+	r.noteRemainder()
+	r.noteUnusedKeys(s.Apps)
+	r.noteNetworks()
 	s.Notes = sorted(r.notes, r.rank)
 	for _, f := range r.lines.files {
 		s.Files = append(s.Files, f.name)
 	}
 	return s
-}
-
-// noteUnreachable notes that only containers of another project could reach the services.
-func (r *reader) noteUnreachable() {
-	if slices.ContainsFunc(r.names(), func(name string) bool {
-		return r.roles[name] == "" && len(r.project.Services[name].Ports) > 0
-	}) {
-		return
-	}
-	for _, name := range slices.Sorted(maps.Keys(r.project.Networks)) {
-		if r.project.Networks[name].External {
-			r.note(place{file: r.lines.files[0].name}, "No application publishes a port, and the network %s belongs to "+
-				"another project. To open a service on this machine, give it ports", name)
-			return
-		}
-	}
 }
 
 // sorted returns the notes in the order of the files, each once.

@@ -2,27 +2,32 @@ package compose
 
 import (
 	"path"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/project/dockerfile"
 )
 
 // This file keeps the account of a replaced database. It lists what is translated or has no effect. All else that its
 // service says gets a note.
 
-// databaseKeys are the keys of a replaced service that need no note, by their reason.
-var databaseKeys = map[string]string{
-	"read with their values": "name image build command entrypoint environment env_file volumes configs secrets ports " +
-		"expose networks hostname container_name links depends_on profiles extends provider",
-	"the operator runs and checks the members": "restart healthcheck init user group_add stop_signal stop_grace_period " +
-		"tty stdin_open read_only tmpfs cap_add cap_drop security_opt privileged platform scale deploy shm_size sysctls " +
-		"working_dir mem_limit cpus cpu_quota cpu_period cpuset cpu_count",
-}
+// databaseKeys are the keys of a replaced service that are translated, or have a note of their own.
+var databaseKeys = strings.Fields(`name image command entrypoint environment env_file extends profiles
+	volumes tmpfs configs secrets ports expose hostname container_name links networks.aliases
+	cpus mem_limit deploy.resources.limits.cpus deploy.resources.limits.memory
+	build.context build.dockerfile build.dockerfile_inline build.args build.target build.additional_contexts
+	build.secrets build.tags`)
+
+// operatedKeys say how a server is started, checked and confined. The operator does that, and clients do not see it.
+var operatedKeys = strings.Fields(`restart deploy.restart_policy healthcheck init stop_signal stop_grace_period tty
+	stdin_open working_dir user group_add read_only cap_drop security_opt`)
+
+// sharedMemory is the size of /dev/shm in the environment's PostgreSQL.
+const sharedMemory = 256 << 20
 
 // Variables of a replaced service that need no note.
 var (
@@ -49,46 +54,124 @@ var (
 // noteRemainder notes what the replaced servers say that has no effect on the environment's databases.
 func (r *reader) noteRemainder() {
 	for _, c := range r.clusters {
+		var noted []string // the members repeat each other
+		first := func(what string) bool {
+			defer func() { noted = append(noted, what) }()
+			return !slices.Contains(noted, what)
+		}
 		for _, m := range c {
 			if r.roles[m.Name] == "" || isProvided(m.ServiceConfig) {
 				continue
 			}
-			say := func(key, kind string, names []string) {
-				if len(names) > 0 {
-					r.note(r.lines.find(m.Name, key, ""), "%s is highly available without %s %s. To keep that, let it run "+
-						"from its own image: databases: {%[1]s: image}", m.Name, kind, strings.Join(names, ", "))
+			for _, key := range r.remainingKeys(m, c.handMade()) {
+				if first(key) {
+					r.noteWithout(m, key, "the key", []string{key})
 				}
 			}
-			for _, key := range remainingKeys(m.ServiceConfig) {
-				say(key, "the key", []string{key})
+			if key := r.unsetResources(m); key != "" && first(key) {
+				r.note(r.lines.service(m.Name), "The limits of %s do not apply. To set some: spec.%s.%s.limits in "+
+					"pawskind.yaml", m.Name, m.kind, key)
 			}
-			if cpu, memory := Limits(m.ServiceConfig); cpu+memory != "" {
-				r.note(r.lines.service(m.Name), "The limits of %s do not apply. To set some: spec.%s.resources", m.Name, m.kind)
-			}
-			if c.handMade() && m != c[0] { // the members repeat each other
-				continue
-			}
-			used := r.usedBy(m)
-			say("environment", "the variables", r.remainingVariables(m, used))
-			say("volumes", "the files at", remainingMounts(m, used))
-			if !c.handMade() { // its image only builds what the environment has
-				say("build", "these lines of its Dockerfile:", remainingLines(m))
+			if m == c[0] {
+				r.noteContents(m, c.handMade())
 			}
 		}
 	}
 }
 
-func remainingKeys(s types.ServiceConfig) (keys []string) {
-	var known []string
-	for _, words := range databaseKeys {
-		known = append(known, strings.Fields(words)...)
+// noteContents notes the variables, files and commands of a cluster's first server that have no effect.
+func (r *reader) noteContents(m *member, handMade bool) {
+	used := r.usedBy(m)
+	r.noteWithout(m, "environment", "the variables", r.remainingVariables(m, used))
+	r.noteWithout(m, "volumes", "the files at", r.remainingMounts(m, used))
+	if key := r.dataInMemory(m); key != "" {
+		r.note(r.lines.find(m.Name, key, ""), "The data of %s is kept, not in a tmpfs; pawskind reset deletes it. "+
+			"To lose it at each start: databases: {%[1]s: image}", m.Name)
 	}
-	eachField(reflect.ValueOf(s), func(key string, value reflect.Value) {
-		if isSet(value) && !slices.Contains(known, key) && fields[key] != withoutEffect {
-			keys = append(keys, key)
-		}
+	if handMade { // its image and its commands only build what the environment has
+		return
+	}
+	r.noteWithout(m, "build", "these lines of its Dockerfile:", remainingLines(m))
+	key := "command"
+	if len(m.Entrypoint) > 0 {
+		key = "entrypoint"
+	}
+	r.noteWithout(m, key, "these programs of its "+key+":", otherPrograms(slices.Concat(m.Entrypoint, m.Command)))
+}
+
+// noteWithout notes that a server lacks what a key names, unless there are no names.
+func (r *reader) noteWithout(m *member, key, kind string, names []string) {
+	if len(names) > 0 {
+		r.note(r.lines.findInner(m.Name, key), "%s is highly available without %s %s. To keep that, let it run "+
+			"from its own image: databases: {%[1]s: image}", m.Name, kind, strings.Join(names, ", "))
+	}
+}
+
+// unsetResources returns the key of the spec that takes the place of a member's limits. It returns "" if the member
+// has none, or if pawskind.yaml sets that key.
+func (r *reader) unsetResources(m *member) string {
+	key := "resources"
+	if m.part == sentinel {
+		key = "sentinelResources"
+	}
+	if cpu, memory := Limits(m.ServiceConfig); cpu+memory == "" || r.settings.SetsSpec(m.kind, key) {
+		return ""
+	}
+	return key
+}
+
+// remainingKeys returns the keys of a replaced service that have no effect.
+func (r *reader) remainingKeys(m *member, handMade bool) []string {
+	known := slices.DeleteFunc(slices.Concat(databaseKeys, operatedKeys, harmlessKeys), func(key string) bool {
+		return strings.HasPrefix(key, "develop.") // one note is enough for all its keys
 	})
-	return keys
+	runs := func(service string) bool { return r.roles[service] == "" }
+	special := func(capability string) bool { return !project.UsualCapability(capability) }
+	for key, fulfilled := range map[string]bool{
+		"scale":                 handMade || m.GetScale() == 1, // a cluster has the environment's number of members
+		"deploy.replicas":       handMade || m.GetScale() == 1,
+		"build":                 handMade,
+		"networks.ipv4_address": handMade,
+		"shm_size":              m.kind == redis || m.ShmSize <= sharedMemory,
+		"cap_add":               !slices.ContainsFunc(m.CapAdd, special),
+		"depends_on":            handMade || !slices.ContainsFunc(sortedKeys(m.DependsOn), runs),
+	} {
+		if fulfilled {
+			known = append(known, key)
+		}
+	}
+	return r.unusedKeys(m.ServiceConfig, known)
+}
+
+// dataFolder matches where the images keep their data.
+var dataFolder = regexp.MustCompile(`^/(var/lib/(postgres|redis|pgsql)|data(/|$)|bitnami)`)
+
+// holdsData reports whether a folder of a server has its data.
+func (r *reader) holdsData(m *member, folder string) bool {
+	own := m.env["PGDATA"]
+	if m.kind == redis {
+		own = redisSettings(m.ServiceConfig, r.redisWords(m.ServiceConfig))["dir"]
+	}
+	if path.IsAbs(own) {
+		return project.Within(folder, own)
+	}
+	return dataFolder.MatchString(folder)
+}
+
+// dataInMemory returns the key that puts the data of a server into a tmpfs, or "".
+func (r *reader) dataInMemory(m *member) string {
+	for _, word := range m.Tmpfs {
+		if target, _, _ := strings.Cut(word, ":"); r.holdsData(m, target) {
+			return "tmpfs"
+		}
+	}
+	for _, v := range m.Volumes {
+		inMemory := v.Type == types.VolumeTypeTmpfs || r.project.Volumes[v.Source].DriverOpts["type"] == "tmpfs"
+		if inMemory && r.holdsData(m, v.Target) {
+			return "volumes"
+		}
+	}
+	return ""
 }
 
 // usedBy returns the texts that use a server's variables and files: its command, its scripts and its health check.
@@ -132,11 +215,15 @@ func (r *reader) remainingVariables(m *member, used string) (names []string) {
 	return names
 }
 
-func remainingMounts(m *member, used string) (targets []string) {
+func (r *reader) remainingMounts(m *member, used string) (targets []string) {
 	var all []string
 	for _, v := range m.Volumes {
-		if v.Type == types.VolumeTypeBind && (!ownFolder.MatchString(v.Target) || smallFile(v.Source) != "") {
+		own := ownFolder.MatchString(v.Target) || r.holdsData(m, v.Target)
+		switch {
+		case v.Type == types.VolumeTypeBind && (!own || smallFile(v.Source) != ""):
 			all = append(all, v.Target)
+		case v.Type != types.VolumeTypeBind && v.Source != "" && !own && !socketFolder.MatchString(v.Target):
+			targets = append(targets, v.Target) // its content is unknown, also in the folder of the init scripts
 		}
 	}
 	for _, c := range m.Configs {
@@ -145,9 +232,13 @@ func remainingMounts(m *member, used string) (targets []string) {
 	for _, secret := range m.Secrets {
 		all = append(all, secretTarget(secret))
 	}
-	return slices.DeleteFunc(all, func(target string) bool {
-		return inInitFolder(target) || strings.Contains(used, path.Clean(target))
-	})
+	// The official images read a settings file only if their command names it, or if it is among the data.
+	official := slices.Contains([]string{postgres, redis, "valkey", "postgis", "pgvector"}, imageName(m.base)) &&
+		knownImage(m.base) && !strings.Contains(m.base, "bitnami")
+	return append(targets, slices.DeleteFunc(all, func(target string) bool {
+		unread := official && path.Ext(target) == ".conf" && (m.kind == redis || !ownFolder.MatchString(target))
+		return inInitFolder(target) || strings.Contains(used, path.Clean(target)) || unread
+	})...)
 }
 
 // remainingLines returns the lines of a server's Dockerfile that say how it starts. All others are in its image.

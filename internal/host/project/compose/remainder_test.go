@@ -2,6 +2,7 @@ package compose
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -42,6 +43,8 @@ func TestRemainder_NamesWhatNoRuleKnows(t *testing.T) {
 			"volumes: ['./extra.txt:/opt/new.txt']":         "the files at /opt/new.txt",
 			"extra_hosts: ['other:10.0.0.1']":               "the key extra_hosts",
 			"post_start: [{command: echo}]":                 "the key post_start",
+			"entrypoint: [/start.sh]":                       "these programs of its entrypoint: /start.sh",
+			"volumes: ['run:/docker-entrypoint-initdb.d']":  "the files at /docker-entrypoint-initdb.d",
 			"mem_limit: 1g":                                 "The limits of db do not apply",
 			"environment: {A: 1}\nvolumes: ['./x:/opt/x']":  "the files at /opt/x",
 			"deploy: {resources: {limits: {memory: 100m}}}": "The limits of db do not apply",
@@ -56,11 +59,72 @@ func TestRemainder_NamesWhatNoRuleKnows(t *testing.T) {
 	require.Contains(t, textOf(file.Notes), "are not applied: brand-new. ")
 }
 
-func TestRemainder_KnowsOnlyKeysThatExist(t *testing.T) {
+func TestKeys_AreKeysOfAService(t *testing.T) {
 	var keys []string
-	eachField(reflect.ValueOf(types.ServiceConfig{}), func(key string, _ reflect.Value) { keys = append(keys, key) })
-	for _, words := range databaseKeys {
-		require.Subset(t, keys, strings.Fields(words))
+	var visit func(prefix string, kind reflect.Type)
+	visit = func(prefix string, kind reflect.Type) {
+		for slices.Contains([]reflect.Kind{reflect.Pointer, reflect.Slice, reflect.Map}, kind.Kind()) {
+			kind = kind.Elem()
+		}
+		if kind.Kind() == reflect.Struct {
+			eachField(reflect.Zero(kind), func(key string, value reflect.Value) {
+				keys = append(keys, prefix+key)
+				visit(prefix+key+".", value.Type())
+			})
+		}
+	}
+	visit("", reflect.TypeFor[types.ServiceConfig]())
+	require.Subset(t, keys, slices.Concat(translatedKeys, harmlessKeys, databaseKeys, operatedKeys))
+}
+
+func TestRemainder_IsSilentAboutAUsualServer(t *testing.T) {
+	const usual = `restart: unless-stopped
+healthcheck: {test: [CMD, "true"], interval: 5s, start_period: 10s}
+ports: ["127.0.0.1:5544:PORT"]
+user: "1000"
+shm_size: 128mb
+tmpfs: [/tmp]
+logging: {driver: none}
+`
+	for lines, port := range map[string]string{
+		"image: postgres:17\nvolumes: ['run:/var/lib/postgresql/data']":                  "5432",
+		"image: postgres:17\nvolumes: ['run:/pg']\nenvironment: {PGDATA: /pg/data}":      "5432",
+		"image: redis:7\nvolumes: ['run:/data']\ncommand: redis-server --appendonly yes": "6379",
+		"image: redis:7\nvolumes: ['./extra.txt:/usr/local/etc/redis/redis.conf']":       "6379",
+	} {
+		require.Empty(t, withDatabase(t, strings.Replace(usual, "PORT", port, 1)+lines, nil).Notes, lines)
+	}
+}
+
+func TestRemainder_SaysThatDataInMemoryIsKept(t *testing.T) {
+	for _, lines := range []string{
+		"image: postgres:17\ntmpfs: /var/lib/postgresql/data",
+		"image: postgres:17\ntmpfs: ['/pg:size=1g']\nenvironment: {PGDATA: /pg/data}",
+		"image: postgres:18\nvolumes: [{type: tmpfs, target: /var/lib/postgresql}]",
+		"image: redis:7\ntmpfs: [/data]",
+	} {
+		require.Contains(t, textOf(withDatabase(t, lines, nil).Notes), "The data of db is kept", lines)
+	}
+	require.Contains(t, notesOf(t, `services: {db: {image: "postgres:17", volumes: ["pg:/var/lib/postgresql/data"]}}
+volumes: {pg: {driver_opts: {type: tmpfs, device: tmpfs}}}`), "The data of db is kept")
+}
+
+func TestOtherPrograms_LeavesOutTheStartOfTheServer(t *testing.T) {
+	for script, want := range map[string]string{
+		`echo "create database a; b" > /x.sql && exec docker-entrypoint.sh postgres`: "echo",
+		`mkdir -p /logs && chown postgres /logs; exec gosu postgres postgres 2>&1`:   "",
+		"# start\nredis-server \\\n  --requirepass \"a;b\"\n--dir /data":             "",
+		`A=$(cat /a | head) redis-server --requirepass ${B:?no; way}`:                "",
+		`redis-server & sleep 1; /seed.sh | redis-cli`:                               "sleep /seed.sh redis-cli",
+	} {
+		require.Equal(t, want, strings.Join(otherPrograms([]string{"/bin/sh", "-ec", script}), " "), script)
+	}
+	for command, want := range map[string]string{
+		"": "", "-c fsync=off": "", "postgres -c fsync=off": "", "docker-entrypoint.sh -c fsync=off": "",
+		"/etc/redis.conf": "", "/opt/bitnami/scripts/redis/run.sh --maxmemory 1g": "",
+		"/start.sh postgres": "/start.sh", "docker-entrypoint.sh /start.sh": "/start.sh",
+	} {
+		require.Equal(t, want, strings.Join(otherPrograms(strings.Fields(command)), " "), command)
 	}
 }
 

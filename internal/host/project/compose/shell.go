@@ -1,6 +1,7 @@
 package compose
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -106,3 +107,38 @@ func withBuiltCommand(s types.ServiceConfig) types.ServiceConfig {
 }
 
 var quotedWord = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+var (
+	// quotedText matches what a shell does not split into commands.
+	quotedText = regexp.MustCompile(`'[^']*'|"(?:[^"\\]|\\.)*"|\$\([^)]*\)|\$\{[^}]*\}|\\(?s:.)|\d?>&\d|(?m:(^|\s)#.*)`)
+	// commandStart matches a command of a script. Its group is the program.
+	commandStart = regexp.MustCompile(`(?:^|[\n;&|])[ \t]*(?:(?:exec|env|then|else|do|if|!|\w+=\S*|` +
+		`(?:gosu|su-exec)\s+\S+)[ \t]+)*([^\s;&|]+)`)
+	// startProgram matches the words that start a server, or prepare folders and variables for it.
+	startProgram = regexp.MustCompile(`^(.*\.conf|postgres|docker-entrypoint\.sh|(redis|valkey)-(stack-)?server|` +
+		`mkdir|chown|chmod|cd|set|export|test|\[\[?|fi|then|else|done)$`)
+	// bitnamiStart matches the scripts with which Bitnami's images start.
+	bitnamiStart = regexp.MustCompile(`^(/opt/bitnami/scripts/\w+)?/run\.sh$|^/opt/bitnami/scripts/\w+/entrypoint\.sh$`)
+)
+
+// otherPrograms returns the programs that a server's command runs besides the server.
+func otherPrograms(command []string) (names []string) {
+	if len(command) > 1 && path.Base(command[0]) == "docker-entrypoint.sh" {
+		return otherPrograms(command[1:])
+	}
+	programs := command[:min(len(command), 1)]
+	if i := slices.IndexFunc(command, scriptOption.MatchString); i > 0 && i+1 < len(command) &&
+		strings.HasSuffix(command[0], "sh") {
+		programs = nil
+		for _, match := range commandStart.FindAllStringSubmatch(quotedText.ReplaceAllString(command[i+1], " "), -1) {
+			programs = append(programs, match[1])
+		}
+	}
+	for _, name := range programs {
+		if !strings.HasPrefix(name, "-") && !startProgram.MatchString(path.Base(name)) && !strings.Contains(name, "=") &&
+			!bitnamiStart.MatchString(name) {
+			names = appendNew(names, name)
+		}
+	}
+	return names
+}

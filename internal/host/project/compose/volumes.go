@@ -49,17 +49,27 @@ func (r *reader) volumes(s types.ServiceConfig, visited ...string) []project.Vol
 				v.ReadOnly = v.ReadOnly || mode == "ro"
 				list = append(list, v)
 			}
+		} else if !found {
+			r.note(r.lines.find(s.Name, "volumes_from", from), "%s runs without the volumes of the container %s",
+				s.Name, service)
 		}
 	}
 	for _, word := range s.Tmpfs {
 		target, options, _ := strings.Cut(word, ":")
 		list = append(list, project.Volume{Target: target, Memory: true, Bytes: sizeOption(options)})
+		if others := slices.DeleteFunc(strings.Split(options, ","), usualTmpfs.MatchString); len(others) > 0 {
+			r.note(r.lines.find(s.Name, "tmpfs", target), "%s has %s without the options %s", s.Name, target,
+				strings.Join(others, ","))
+		}
 	}
 	if s.ShmSize > 0 {
 		list = append(list, project.Volume{Target: "/dev/shm", Memory: true, Bytes: int64(s.ShmSize)})
 	}
 	return lastOfEachTarget(append(list, r.fileMounts(s)...))
 }
+
+// usualTmpfs matches the options of a tmpfs that are translated, or that a folder in memory has anyway.
+var usualTmpfs = regexp.MustCompile(`^(|rw|exec|size=.*|mode=[01]*777)$`)
 
 // bind fills in a folder or file of this machine. It returns false if the service does not get it.
 func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at place, service string) bool {
@@ -77,6 +87,9 @@ func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at pl
 		return false
 	case err == nil && !info.IsDir() && !project.Within(r.real, source), err != nil && isTimeZone(v.Source):
 		return false // files and fileMounts have it
+	case err != nil && v.Bind != nil && !bool(v.Bind.CreateHostPath):
+		r.note(at, "%s does not exist, so %s gets an empty folder. Docker Compose would refuse to start it",
+			r.relative(v.Source), service)
 	}
 	volume.Source = source
 	return true
@@ -113,7 +126,7 @@ func (r *reader) named(volume *project.Volume, v types.ServiceVolumeConfig, at p
 	case filepath.IsAbs(device) && strings.Contains(config.DriverOpts["o"], "bind"):
 		v.Source = device
 		return r.bind(volume, v, at, service)
-	case device != "" && config.DriverOpts["type"] != "tmpfs", config.Driver != "" && config.Driver != "local":
+	case device != "", config.Driver != "" && config.Driver != "local":
 		r.note(at, "The volume %s is a folder on this machine, not the storage that its driver offers", v.Source)
 	}
 	volume.Name = v.Source
