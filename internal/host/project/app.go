@@ -237,7 +237,8 @@ type Note struct {
 	Line int    `json:"line,omitempty"`
 	// Text says what was found and what it means here.
 	Text string `json:"text"`
-	// LeftOut is the service that does not run in the environment; empty if the note is about something else.
+	// LeftOut is the service that does not run in the environment, or the first of several. It is empty if the note is
+	// about something else.
 	LeftOut string `json:"leftOut,omitempty"`
 	// Privilege is the app that lacks rights for which its Compose file asks, until pawskind.yaml gives them.
 	Privilege string `json:"-"`

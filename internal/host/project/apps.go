@@ -145,7 +145,7 @@ func (s Stack) Merge(declared []App) Stack {
 				"it is for a service of the Compose file. Use health with a URL path", app.Name, File)})
 		}
 		if i < 0 {
-			s.Apps = append(s.Apps, app)
+			s.Apps, s.Notes = append(s.Apps, app), withoutLeftOut(s.Notes, app.Name)
 			continue
 		}
 		if service := s.Apps[i]; service.Container != nil && service.Kind == KindImage && app.Path == "" &&
@@ -163,6 +163,20 @@ func (s Stack) Merge(declared []App) Stack {
 		s.Apps[i] = s.Apps[i].with(app)
 	}
 	return s
+}
+
+// withoutLeftOut returns the notes for a stack in which an app has the name of a service that does not run.
+func withoutLeftOut(notes []Note, app string) (kept []Note) {
+	for _, n := range notes {
+		if n.LeftOut == app {
+			n.LeftOut = ""
+			if strings.HasPrefix(n.Text, app+" ") { // a note on its profile stays true
+				continue
+			}
+		}
+		kept = append(kept, n)
+	}
+	return kept
 }
 
 // with returns the app with all fields that the other one sets.

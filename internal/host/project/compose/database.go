@@ -2,6 +2,7 @@ package compose
 
 import (
 	"cmp"
+	"maps"
 	"net/url"
 	"path"
 	"path/filepath"
@@ -74,6 +75,7 @@ func (r *reader) postgres() *project.Database {
 	} else {
 		d.Parameters = r.parameters(withBuiltCommand(first))
 	}
+	maps.DeleteFunc(d.Parameters, func(name, _ string) bool { return r.settings.SetsSpec(postgres, "parameters", name) })
 	for _, c := range r.clusters {
 		if c[0] == m || c[0].kind != postgres {
 			continue
@@ -108,8 +110,10 @@ func (r *reader) locale(s types.ServiceConfig) string {
 	case "c", "posix", "c.utf8":
 		return ""
 	}
-	r.note(r.lines.find(s.Name, "environment", ""),
-		"%s sorts texts by %s in the environment, not by %s", s.Name, english, wanted)
+	if !r.settings.SetsSpec(postgres, "locale") {
+		r.note(r.lines.find(s.Name, "environment", ""),
+			"%s sorts texts by %s in the environment, not by %s", s.Name, english, wanted)
+	}
 	return english
 }
 

@@ -23,13 +23,14 @@ func (r *reader) files(s types.ServiceConfig) []project.Mount {
 	var list []project.Mount
 	size := 0
 	add := func(at place, target string, content []byte, executable bool, err error) {
-		size += len(content)
 		switch {
-		case errors.Is(err, errTooLarge) || size > maxBytes:
-			r.note(at, "%s is not mounted into %s: it is too large. Copy it into the project", target, s.Name)
+		case errors.Is(err, errTooLarge) || size+len(content) > maxBytes:
+			r.note(at, "%s is not mounted into %s: it is too large. Copy it into the project, and mount the copy",
+				target, s.Name)
 		case err != nil:
 			r.note(at, "%s is not mounted into %s: it cannot be read", target, s.Name)
 		default:
+			size += len(content)
 			list = append(list, oneFile(target, content, executable))
 		}
 	}

@@ -2,6 +2,7 @@ package compose
 
 import (
 	"maps"
+	"net/netip"
 	"regexp"
 	"slices"
 	"strings"
@@ -231,7 +232,11 @@ var throughHost = regexp.MustCompile(`host\.docker\.internal:(\d+)`)
 
 // noteOwnPorts notes the variables that lead to a service by the port that it publishes on this machine.
 func (r *reader) noteOwnPorts(apps []project.App) {
-	for _, app := range apps {
+	if bind, err := netip.ParseAddr(r.settings.Bind); err == nil && !bind.IsLoopback() {
+		return
+	}
+	merged := project.Stack{Apps: apps}.Merge(r.settings.Apps) // pawskind.yaml can replace a variable
+	for _, app := range merged.Apps {
 		for _, key := range sortedKeys(app.Env) {
 			match := throughHost.FindStringSubmatch(app.Env[key])
 			for _, name := range r.names() {

@@ -73,6 +73,7 @@ func (r *reader) joined() project.Stack {
 	r.addRoutes(&s)
 	r.noteJoinedRoutes(s)
 	r.noteRemainder()
+	r.noteUnknownProfiles()
 	for _, d := range []*project.Database{s.Postgres, s.Redis} {
 		if d != nil {
 			d.Aliases = limitAliases(d.Aliases, nil)
@@ -102,8 +103,8 @@ func (r *reader) noteJoinedRoutes(s project.Stack) {
 			switch {
 			case len(route.Aliases) == 0:
 			case p.To == project.ToSentinels:
-				r.note(at, "Services in Docker Compose cannot use the Sentinel %s. Let them connect to %s, "+
-					"or run all services here: pawskind up --databases-only=false", route.Aliases[0], s.Redis.Service)
+				r.note(at, "Services in Docker Compose cannot use the Sentinel %s, only the master %s. To run all "+
+					"services here: pawskind up --databases-only=false", route.Aliases[0], s.Redis.Service)
 			case p.To != targets[p.To.Database()][leader]:
 				r.note(at, "For services in Docker Compose, %s:%d leads to the leader, not to the replicas",
 					route.Aliases[0], p.Port)

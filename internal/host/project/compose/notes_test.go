@@ -38,9 +38,10 @@ networks: {shared: {external: true}}`), "there is no application")
 
 func TestNotes_SayWhatAProxyWithoutTheSocketMeans(t *testing.T) {
 	const socket = "/var/run/docker.sock:/var/run/docker.sock"
-	require.Contains(t, notesOf(t, "services: {proxy: {image: 'traefik:v3', volumes: ['"+socket+"']}}"),
+	const web = "web: {image: shop, labels: ['traefik.http.routers.web.rule=Host(`shop`)']}"
+	require.Contains(t, notesOf(t, "services: {proxy: {image: 'traefik:v3', volumes: ['"+socket+"']}, "+web+"}"),
 		"no routes in labels")
-	require.NotContains(t, notesOf(t, "services: {ui: {image: 'portainer', volumes: ['"+socket+"']}}"), "labels")
+	require.NotContains(t, notesOf(t, "services: {ui: {image: 'portainer', volumes: ['"+socket+"']}, "+web+"}"), "labels")
 }
 
 func TestCreateRemedy_FindsTheExample(t *testing.T) {

@@ -95,10 +95,13 @@ func optionsOf(words []string) []string {
 // parameters returns the settings on the command line of PostgreSQL.
 func (r *reader) parameters(s types.ServiceConfig) map[string]string {
 	found, others := postgresOptions(s)
-	if found["config_file"] != "" || found["hba_file"] != "" {
+	if found["config_file"] != "" && !r.settings.SetsSpec(postgres, "parameters") {
 		r.note(r.lines.find(s.Name, "command", ""),
 			"The settings file of %s is not used. You can set parameters in pawskind.yaml under spec.postgres.parameters",
 			s.Name)
+	}
+	if found["hba_file"] != "" {
+		r.noteWithout(r.member(s.Name), "command", "the rules of", []string{"hba_file"})
 	}
 	if len(others) > 0 {
 		r.note(r.lines.find(s.Name, "command", others[0]),

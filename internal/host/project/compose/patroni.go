@@ -159,8 +159,8 @@ func (r *reader) addPatroni(d *project.Database, m *member) {
 		r.note(at, "The script that Patroni runs in a new cluster is not in the project, so it does not run")
 	case len(d.InitScripts) == 0 && validRole.MatchString(used.User) && !slices.Contains(ownRoles, used.User) &&
 		!slices.ContainsFunc(d.Logins(), func(l project.Login) bool { return l.User == used.User }):
-		r.note(at, "The files of %s do not create the user %s. Unless a service does, create it as the superuser",
-			m.Name, used.User)
+		r.note(at, "The files of %s do not create the user %s. Unless a service does, mount a script that creates it "+
+			"into %s", m.Name, used.User, initFolder)
 	}
 	if d.Password == "" && !d.Trust {
 		r.note(at, "The password of %s in %s cannot be read, so it is POSTGRES_PASSWORD of .local/secrets.env",
@@ -170,12 +170,14 @@ func (r *reader) addPatroni(d *project.Database, m *member) {
 	parameters := m.patroni.parameters()
 	for _, name := range sortedKeys(parameters) {
 		switch value := parameters[name]; {
-		case slices.Contains(clientParameters, name) && !isPlaceholder(value), name == "wal_level" && value == "logical":
+		case slices.Contains(clientParameters, name) && !isPlaceholder(value), name == "wal_level" && value == "logical",
+			// The spec refuses most of these, so render.Notes names them without that advice.
+			project.IsManagedParameter(name, value) && !replicationParameter.MatchString(name):
 			if d.Parameters == nil {
 				d.Parameters = map[string]string{}
 			}
 			d.Parameters[name] = value
-		case !replicationParameter.MatchString(name):
+		case !replicationParameter.MatchString(name) && !r.settings.SetsSpec(postgres, "parameters", name):
 			ignored = append(ignored, name)
 		}
 	}

@@ -77,10 +77,7 @@ func (r *reader) stack() project.Stack {
 	for _, v := range r.lines.unset(r.project.Environment, r.project.DisabledServiceNames()) {
 		r.note(v.place, "%s has no value. Set it in .env or in the shell", v.name)
 	}
-	for _, name := range r.project.DisabledServiceNames() {
-		s.Profiles = appendNew(s.Profiles, r.project.DisabledServices[name].Profiles...)
-		r.leaveOut(name, "profiles", "its profile is not active. Add it to composeProfiles in pawskind.yaml")
-	}
+	s.Profiles = r.noteProfiles()
 	for _, name := range slices.Sorted(maps.Keys(r.project.Jobs)) {
 		r.note(place{file: r.lines.files[0].name}, "The job %s does not run: jobs are not supported", name)
 	}

@@ -95,8 +95,10 @@ func (r *reader) sentinel() *project.Sentinel {
 	names := members.masterNames()
 	if len(names) == 0 && !strings.Contains(m.base, "bitnami") {
 		names = r.usedMasterNames()
-		r.note(r.lines.service(m.Name), "The name of the master cannot be read from %s, so it is %s. "+
-			"To choose another: spec: {redis: {masterName: NAME}} in pawskind.yaml", m.Name, append(names, usualMaster)[0])
+		if !r.settings.SetsSpec(redis, "masterName") {
+			r.note(r.lines.service(m.Name), "The name of the master cannot be read from %s, so it is %s. To choose "+
+				"another: spec: {redis: {masterName: NAME}} in pawskind.yaml", m.Name, append(names, usualMaster)[0])
+		}
 	}
 	s.MasterName = append(names, usualMaster)[0]
 	return s
@@ -150,8 +152,10 @@ func (r *reader) noteRedisSettings(s types.ServiceConfig, settings map[string]st
 	}
 	if i := slices.Index(ignored, "maxmemory"); i >= 0 {
 		ignored = slices.Delete(ignored, i, i+1)
-		r.note(r.lines.find(s.Name, "command", ""), "maxmemory of %s is 60 %% of spec.redis.resources.limits.memory: "+
-			"154 MB by default", s.Name)
+		if !r.settings.SetsSpec(redis, "resources", "limits", "memory") {
+			r.note(r.lines.find(s.Name, "command", ""), "maxmemory of %s is 154 MB, 60 %% of its memory limit. "+
+				"To change it, set spec.redis.resources.limits.memory in pawskind.yaml", s.Name)
+		}
 	}
 	if len(ignored) > 0 {
 		r.note(r.lines.find(s.Name, "command", ""), "These settings of %s are not applied: %s. To apply them, let it run "+

@@ -64,8 +64,12 @@ func (r *reader) noteRemainder() {
 				continue
 			}
 			for _, key := range r.remainingKeys(m, c.handMade()) {
-				if first(key) {
+				switch {
+				case !first(key):
+				case r.worksInOwnImage(m, key):
 					r.noteWithout(m, key, "the key", []string{key})
+				default:
+					r.note(r.lines.findInner(m.Name, key), "%s is highly available without the key %s", m.Name, key)
 				}
 			}
 			if key := r.unsetResources(m); key != "" && first(key) {
@@ -77,6 +81,19 @@ func (r *reader) noteRemainder() {
 			}
 		}
 	}
+}
+
+// worksInOwnImage reports whether a key of a member would have its effect if the member ran as an app.
+func (r *reader) worksInOwnImage(m *member, key string) bool {
+	switch key {
+	case "privileged", "cap_add", "network_mode", "provider": // they have notes of their own there
+		return false
+	case "sysctls":
+		return !slices.ContainsFunc(sortedKeys(m.Sysctls), func(name string) bool {
+			return !slices.Contains(ownSysctls, name)
+		})
+	}
+	return !slices.Contains(r.unusedKeys(m.ServiceConfig, translatedKeys), key)
 }
 
 // noteContents notes the variables, files and commands of a cluster's first server that have no effect.

@@ -83,7 +83,7 @@ func (r *reader) assignRoles(databases Databases) {
 		} else if product := lookalikes[imageName(BaseImage(s))]; product != "" && databases.Choices[name] != ownImage {
 			r.note(r.lines.service(name), "%s runs from its own image, not highly available: it is %s, not Redis or Valkey",
 				name, product)
-		} else if role(s) == "" && roleOfSettings(s) == postgres {
+		} else if role(s) == "" && roleOfSettings(s) == postgres && databases.Choices[name] != ownImage {
 			r.note(r.lines.find(s.Name, "command", ""),
 				"%s runs from its own image, not highly available: it has a command of its own", name)
 		}
@@ -142,8 +142,8 @@ func (r *reader) replaces(c cluster, databases Databases) bool {
 	}
 	switch choice := databases.choice(c); {
 	case choice == highlyAvailable && reason != "":
-		r.note(at, "%s is highly available, as %s says, but %s. To run it as the Compose file says: databases: {%[1]s: image}",
-			name, project.File, reason)
+		r.note(at, "%s is highly available, as %s says, but %s. To run it as the Compose file says: "+
+			"databases: {%[1]s: image}", name, project.File, reason)
 		return true
 	case choice != "":
 		return choice == highlyAvailable

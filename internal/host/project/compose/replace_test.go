@@ -110,3 +110,28 @@ func TestRead_SaysWhichSettingsItCouldNotRead(t *testing.T) {
 	require.Equal(t, "/etc/redis.conf of cache cannot be read, so its settings are not applied", stack.Notes[0].Text)
 	require.Equal(t, "keys/password of db cannot be read", stack.Notes[1].Text)
 }
+
+func TestRead_PrefersTheDatabaseOfTheProjectsOwnApp(t *testing.T) {
+	_, stack := appsOf(t, map[string]string{"Dockerfile": "FROM python:3.13", "compose.yaml": `services:
+  login-db: {image: "postgres:17"}
+  login: {image: keycloak, depends_on: [login-db]}
+  cache: {image: "redis:7"}
+  broker: {image: "redis:7"}
+  db: {image: "postgres:17"}
+  web: {build: ., depends_on: [db], environment: {BROKER: "redis://broker:6379"}}
+`})
+	require.Equal(t, []string{"db", "broker"}, []string{stack.Postgres.Service, stack.Redis.Service})
+	require.Contains(t, textOf(stack.Notes), "To swap them: databases: {login-db: ha, db: image}")
+}
+
+func TestRead_NamesServersThatOnlyResembleRedis(t *testing.T) {
+	for image, product := range map[string]string{
+		"eqalpha/keydb": "KeyDB", "docker.dragonflydb.io/dragonflydb/dragonfly:v1": "Dragonfly",
+		"ghcr.io/microsoft/garnet": "Garnet",
+	} {
+		stack := withDatabase(t, "image: "+image, nil)
+		require.Nil(t, stack.Redis, image)
+		require.Contains(t, textOf(stack.Notes), "not highly available: it is "+product)
+	}
+	require.NotNil(t, withDatabase(t, "image: valkey/valkey-bundle:8", nil).Redis)
+}

@@ -61,8 +61,10 @@ func (r *reader) scriptWords(s types.ServiceConfig, script string) []string {
 			return values[n]
 		})
 		if i > 0 && words[i-1] == "--"+requirePass && strings.Contains(words[i], unknownValue) {
-			r.note(r.lines.find(s.Name, "command", ""), "The password of %s comes from a command that only a shell can run, "+
-				"so it has none. Put it into a variable or a secret", s.Name)
+			if r.roles[s.Name] != "" { // in its own image, the shell runs
+				r.note(r.lines.find(s.Name, "command", ""), "The password of %s comes from a command that only a shell can "+
+					"run, so it has none. Put it into a variable or a secret", s.Name)
+			}
 			words[i] = ""
 		}
 	}

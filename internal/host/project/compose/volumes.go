@@ -79,8 +79,8 @@ func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at pl
 	case strings.HasSuffix(v.Source, ".sock") && readsLabels(r.project.Services[service]):
 		return false // routeByLabels gives it the routes
 	case strings.HasSuffix(v.Source, ".sock") || err == nil && info.Mode()&os.ModeSocket != 0:
-		r.note(at, "%s runs without %s: programs in the cluster cannot control this machine%s", service, v.Source,
-			routesByLabel(r.project.Services[service].Image))
+		r.note(at, "%s runs without %s: programs in the cluster cannot control this machine", service, v.Source)
+		r.noteBehindProxy(at, service)
 		return false
 	case !project.Within(r.real, source) && (project.IsHostFolder(v.Source) || project.IsHostFolder(source)):
 		r.note(at, "%s runs without %s of this machine", service, v.Source)
@@ -98,12 +98,20 @@ func (r *reader) bind(volume *project.Volume, v types.ServiceVolumeConfig, at pl
 // labelProxy matches the reverse proxies that ask the container engine for the labels of other services.
 var labelProxy = regexp.MustCompile(`(^|/)(traefik|nginx-proxy|docker-gen|caddy-docker-proxy|dockergen)([:@]|$)`)
 
-// routesByLabel says what it means for a reverse proxy that it cannot read labels, or "".
-func routesByLabel(image string) string {
-	if !labelProxy.MatchString(image) {
-		return ""
+// proxyLabel matches the labels from which such a proxy reads a route.
+var proxyLabel = regexp.MustCompile(`^(traefik\.(http|tcp|udp|frontend)\.|caddy)`)
+
+// noteBehindProxy notes the services that only a reverse proxy would make reachable, if it could read labels.
+func (r *reader) noteBehindProxy(at place, service string) {
+	behind := slices.DeleteFunc(r.names(), func(name string) bool {
+		s := r.project.Services[name]
+		routed := s.Environment["VIRTUAL_HOST"] != nil || slices.ContainsFunc(sortedKeys(s.Labels), proxyLabel.MatchString)
+		return !routed || len(s.Ports) > 0 || name == service
+	})
+	if len(behind) > 0 && labelProxy.MatchString(r.project.Services[service].Image) {
+		r.note(at, "%s finds no routes in labels. To open these services directly, give them ports: %s", service,
+			shorten(behind))
 	}
-	return ". It finds no routes in labels, so open the services behind it directly: give them ports"
 }
 
 // isTimeZone reports whether a mount only passes on the time zone of the host, which some hosts keep elsewhere.
