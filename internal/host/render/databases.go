@@ -203,6 +203,28 @@ func Notes(stack project.Stack) []project.Note {
 				"These settings of %s do not apply, because the operator sets them: %s", db.Service, strings.Join(dropped, ", "),
 			)})
 		}
+		notes = append(notes, loginNotes(stack)...)
+	}
+	return notes
+}
+
+// loginNotes names the added apps that miss the database of the Compose file, because it has no password. They keep the
+// environment's own database, which can have their data.
+func loginNotes(stack project.Stack) (notes []project.Note) {
+	db := stack.Postgres
+	for _, a := range stack.Apps {
+		chosen := a.Env["PGDATABASE"]+a.Env["DATABASE_URL"]+a.Env["SPRING_DATASOURCE_URL"] != ""
+		if a.Container != nil || !slices.Contains(a.DependsOn, naming.Postgres) || usesLogin(a, stack) || !db.Trust ||
+			db.Name == naming.Database || chosen {
+			continue
+		}
+		variables := fmt.Sprintf("PGUSER: %s, PGDATABASE: %s", db.User, db.Name)
+		if usesJDBC(a) {
+			variables += fmt.Sprintf(", DATABASE_USERNAME: %s, DATABASE_URL: 'jdbc:postgresql://%s:%d/%s'", db.User,
+				naming.ServicePatroniLeader, naming.PortPostgres, db.Name)
+		}
+		notes = append(notes, project.Note{Text: fmt.Sprintf("%s gets the database %s, not %s of %s. To change that, "+
+			"give it env: {%s}", a.Name, naming.Database, db.Name, db.Service, variables)})
 	}
 	return notes
 }

@@ -123,12 +123,12 @@ func readStack(ctx context.Context, config *project.Config, data string) (projec
 		stack.Notes = append(stack.Notes, project.Note{File: file, Text: "It is not used, so only databases run. " + next})
 	}
 	stack = config.Hide(stack.Merge(config.Apps))
-	stack.Notes = append(stack.Notes, render.Notes(stack)...)
 	for i := range stack.Apps {
 		if err := completeKind(&stack.Apps[i]); err != nil {
 			return stack, err
 		}
 	}
+	stack.Notes = append(stack.Notes, render.Notes(stack)...)
 	return stack, nil
 }
 

@@ -189,6 +189,22 @@ var databaseNotes = []noteCase{
 		advice: quoting("databases: {other: ha, db: image}"),
 	},
 	{
+		note: "To swap them, but not their data", compose: postgresWith("") + "\n  other: {image: 'postgres:17'}",
+		files: dataOf(`"db"`, `"other"`), advice: quoting("databases: {other: ha, db: image}"),
+	},
+	{
+		note: "web gets the database paws360, not postgres of db", compose: postgresWith(""), files: dockerfile,
+		settings: "apps: {web: {path: ., dependsOn: [postgres]}}",
+		advice:   setting("apps: {web: {path: ., dependsOn: [postgres], env: {PGUSER: postgres, PGDATABASE: postgres}}}"),
+	},
+	{
+		note: "only 14 to 18 can be highly available", compose: "db: {image: 'postgres:12'}", advice: ownImage,
+	},
+	{
+		note: "because of spec.postgres.version", compose: postgresWith(""), settings: `spec: {postgres: {version: "18"}}`,
+		advice: replacing(":17", ":18"),
+	},
+	{
 		note: "but without its entrypoint", compose: "db: {image: 'acme/postgres:17'}",
 		advice: quoting("databases: {db: image}", "databases: {db: ha}"),
 	},
@@ -251,6 +267,7 @@ var sentinelFile = map[string]string{"w.conf": "sentinel monitor shop main 6379 
 
 var clusterNotes = []noteCase{
 	{note: "one, two all lead to the current leader", compose: patronis},
+	{note: "one names no version", compose: patronis, advice: quoting(`spec: {postgres: {version: "17"}}`)},
 	{note: "takes the place of etcd", compose: patronis + `etcd: {image: "quay.io/coreos/etcd:v3.5.9", ports: ["2379"]}`},
 	{note: "do not exist in the environment: one:8008", compose: patronis + "web: {image: web, command: 'one:8008'}"},
 	{note: "so it is POSTGRES_PASSWORD", compose: "one: {image: 'acme/patroni:4'}"},

@@ -88,3 +88,10 @@ func TestRedis_HasTheEventsOfSpringSession(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "Egx", stack.Redis.Parameters["notify-keyspace-events"])
 }
+
+func TestNotes_CallOnlyTheLargeFileTooLarge(t *testing.T) {
+	notes := notesOf(t, `services: {web: {image: web, configs: [large, small]}}
+configs: {small: {content: x}, large: {content: `+strings.Repeat("x", maxBytes+1)+"}}")
+	require.Contains(t, notes, "/large is not mounted")
+	require.NotContains(t, notes, "/small")
+}

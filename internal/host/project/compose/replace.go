@@ -158,8 +158,12 @@ func (r *reader) replaces(c cluster, databases Databases) bool {
 	case reason != "":
 		r.note(at, "%s, not highly available: %s", subject, reason)
 	case len(first) > 0:
-		r.note(at, "%s: %s is the highly available one. To swap them: databases: {%s: ha, %[2]s: image}",
-			subject, first[0].Name, name)
+		price := ""
+		if databases.stored(first[0].Name) != Nowhere || databases.stored(name) != Nowhere {
+			price = ", but not their data"
+		}
+		r.note(at, "%s: %s is the highly available one. To swap them%s: databases: {%s: ha, %[2]s: image}",
+			subject, first[0].Name, price, name)
 	case databases.stored(name) == InOwnVolume:
 		r.note(at, "%s, because its data is there. To make it highly available, without that data: databases: {%s: ha}",
 			subject, name)
