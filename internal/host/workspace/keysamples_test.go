@@ -160,8 +160,10 @@ var samples = merge(map[string]sample{
 		"entitlements: [network.host]", "extra_hosts: ['a:10.0.0.1']", "network: host", "no_cache: true",
 		"no_cache_filter: [first]", "platforms: [linux/s390x]", "privileged: true", "pull: true", "shm_size: 1g",
 		"ssh: [default]", "ulimits: {nofile: 1024}"),
-	inner("configs", "configs: [{%s}]", "source: two", "source: one", "target: /own", "uid: '1'", "gid: '1'", "mode: 0500"),
-	inner("secrets", "secrets: [{%s}]", "source: two", "source: one", "target: /own", "uid: '1'", "gid: '1'", "mode: 0500"),
+	inner("configs", "configs: [{%s}]", "source: two", "source: one", "target: /own", "uid: '1'", "gid: '1'",
+		"mode: 0500"),
+	inner("secrets", "secrets: [{%s}]", "source: two", "source: one", "target: /own", "uid: '1'", "gid: '1'",
+		"mode: 0500"),
 	map[string]sample{
 		"depends_on": {with: "depends_on: [other]"},
 		"networks":   {with: "networks: [back]"},

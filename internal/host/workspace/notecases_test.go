@@ -41,7 +41,10 @@ var projectNotes = []noteCase{
 		note: "names pakced, but no service has that profile", settings: "composeProfiles: [pakced]",
 		compose: "web: {image: web}", advice: setting("composeProfiles: []"),
 	},
-	{note: "The job clean does not run", compose: "web: {image: web}\njobs: {clean: {image: web, triggers: {manual: true}}}"},
+	{
+		note:    "The job clean does not run",
+		compose: "web: {image: web}\njobs: {clean: {image: web, triggers: {manual: true}}}",
+	},
 	{note: "web does not run: it has no replicas", compose: "web: {image: web, scale: 0}"},
 	{
 		note: "It is not used, so only databases run", compose: "web: {image: web}",
@@ -179,7 +182,10 @@ var databaseNotes = []noteCase{
 		compose: postgresWith(`volumes: ["./init:/docker-entrypoint-initdb.d", "./seed.sql:/seed.sql"]`),
 		files:   map[string]string{"init/load.sh": "psql -f /seed.sql", "seed.sql": "select 1"}, advice: ownImage,
 	},
-	{note: "stays highly available", compose: postgresWith("command: -p 5433"), files: dataOf(`"db"`, ""), advice: ownImage},
+	{
+		note: "stays highly available", compose: postgresWith("command: -p 5433"), files: dataOf(`"db"`, ""),
+		advice: ownImage,
+	},
 	{
 		note: "To make it highly available", compose: postgresWith(""), files: dataOf("", `"db"`),
 		advice: quoting("databases: {db: ha}"),
@@ -249,7 +255,7 @@ var databaseNotes = []noteCase{
 }
 
 const (
-	patronis = `one: &one
+	twoMembers = `one: &one
     image: acme/patroni:4
     environment: {PATRONI_SCOPE: shop, PATRONI_SUPERUSER_PASSWORD: sesame}
     volumes: ["./patroni.yml:/patroni.yml"]
@@ -266,36 +272,36 @@ func patroniFile(content string) map[string]string { return map[string]string{"p
 var sentinelFile = map[string]string{"w.conf": "sentinel monitor shop main 6379 1"}
 
 var clusterNotes = []noteCase{
-	{note: "one, two all lead to the current leader", compose: patronis},
-	{note: "one names no version", compose: patronis, advice: quoting(`spec: {postgres: {version: "17"}}`)},
-	{note: "takes the place of etcd", compose: patronis + `etcd: {image: "quay.io/coreos/etcd:v3.5.9", ports: ["2379"]}`},
-	{note: "do not exist in the environment: one:8008", compose: patronis + "web: {image: web, command: 'one:8008'}"},
+	{note: "one, two all lead to the current leader", compose: twoMembers},
+	{note: "one names no version", compose: twoMembers, advice: quoting(`spec: {postgres: {version: "17"}}`)},
+	{note: "takes the place of etcd", compose: twoMembers + `etcd: {image: "coreos/etcd:v3.5.9", ports: ["2379"]}`},
+	{note: "do not exist in the environment: one:8008", compose: twoMembers + "web: {image: web, command: 'one:8008'}"},
 	{note: "so it is POSTGRES_PASSWORD", compose: "one: {image: 'acme/patroni:4'}"},
-	{note: "is not in the project", compose: patronis, files: patroniFile("bootstrap: {post_init: /own.sh}")},
+	{note: "is not in the project", compose: twoMembers, files: patroniFile("bootstrap: {post_init: /own.sh}")},
 	{
 		note:    "do not create the user shop",
-		compose: patronis + "web: {image: web, environment: {URL: 'postgres://shop:a@one/shop'}}",
+		compose: twoMembers + "web: {image: web, environment: {URL: 'postgres://shop:a@one/shop'}}",
 		advice: []advice{{
 			replace: []string{`"./patroni.yml`, `"./init:/docker-entrypoint-initdb.d", "./patroni.yml`},
 			files:   map[string]string{"init/user.sql": "create user shop"},
 		}},
 	},
 	{
-		note: "are not applied: work_mem. ", compose: patronis,
+		note: "are not applied: work_mem. ", compose: twoMembers,
 		files:  patroniFile("postgresql: {parameters: {work_mem: 8MB, archive_command: a}}"),
 		advice: setting("spec: {postgres: {parameters: {work_mem: 8MB}}}"),
 	},
 	{
-		note: "without a pool", compose: patronis + "pool: {image: edoburu/pgbouncer, environment: {DB_HOST: one}}",
+		note: "without a pool", compose: twoMembers + "pool: {image: edoburu/pgbouncer, environment: {DB_HOST: one}}",
 		advice: quoting("databases: {pool: image}"),
 	},
 	{
 		note:    "it gives databases other names",
-		compose: patronis + "pool: {image: pgbouncer, volumes: ['./p.ini:/etc/pgbouncer/pgbouncer.ini']}",
+		compose: twoMembers + "pool: {image: pgbouncer, volumes: ['./p.ini:/etc/pgbouncer/pgbouncer.ini']}",
 		files:   map[string]string{"p.ini": "[databases]\nshop = host=one dbname=other"},
 	},
 	{
-		note: "it also leads to other services", compose: patronis + haproxy + "\n  web: {image: web}",
+		note: "it also leads to other services", compose: twoMembers + haproxy + "\n  web: {image: web}",
 		files: map[string]string{"h.cfg": "listen a\n bind :5000\n server a one:5432\nlisten b\n bind :80\n server b web:80"},
 	},
 	{

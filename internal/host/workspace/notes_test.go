@@ -197,7 +197,9 @@ func TestRead_HasOneNoteForEachProfile(t *testing.T) {
 	}, c.read(t, added))
 
 	root := newFolder(t)
-	writeFiles(t, root, map[string]string{"compose.yaml": "services:\n  " + c.compose, project.File: "compose: compose.yaml"})
+	writeFiles(t, root, map[string]string{
+		"compose.yaml": "services:\n  " + c.compose, project.File: "compose: compose.yaml",
+	})
 	t.Setenv("COMPOSE_PROFILES", "tools")
 	require.Contains(t, noteTexts(readProject(t, root, nil))[0], "COMPOSE_PROFILES=tools,packed in the shell")
 }

@@ -51,7 +51,8 @@ func TestRemainder_NamesWhatNoRuleKnows(t *testing.T) {
 		} {
 			require.Contains(t, textOf(withDatabase(t, "image: "+image+"\n"+lines, nil).Notes), want, image)
 		}
-		built := withDatabase(t, "build: .", map[string]string{"Dockerfile": "FROM " + image + "\nENTRYPOINT [\"./brand-new\"]\n"})
+		built := withDatabase(t, "build: .",
+			map[string]string{"Dockerfile": "FROM " + image + "\nENTRYPOINT [\"./brand-new\"]\n"})
 		require.Contains(t, textOf(built.Notes), "ENTRYPOINT ./brand-new")
 	}
 	file := withDatabase(t, "image: redis:7\ncommand: redis-server /r.conf\nvolumes: ['./r.conf:/r.conf']",
