@@ -263,13 +263,5 @@ func planTable(folder string, p plan.Plan) [][]string {
 		}
 		table = append(table, []string{app.Name, app.Kind, from, port})
 	}
-	for _, d := range []struct {
-		name     string
-		database *project.Database
-	}{{"PostgreSQL", p.Stack.Postgres}, {"Redis", p.Stack.Redis}, {"etcd", p.Stack.Etcd}} {
-		if d.database != nil {
-			table = append(table, []string{d.name, "highly available", plan.NamesOf(d.database), ""})
-		}
-	}
-	return append(table, plan.RouteRows(p.Stack)...)
+	return slices.Concat(table, p.DatabaseRows(), plan.RouteRows(p.Stack))
 }

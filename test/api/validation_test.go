@@ -87,7 +87,7 @@ func TestParametersThatUndoProtectionAreRefused(t *testing.T) {
 		{"archive_command", "curl evil.test", "run a command or load a library"},
 		{"restore_command", "curl evil.test", "run a command or load a library"},
 		{"jit_provider", "/data/evil", "run a command or load a library"},
-		{"shared_preload_libraries", "/data/evil", "shared_preload_libraries must be"},
+		{"shared_preload_libraries", "/data/evil", "and no paths"},
 		{"io_method", "io_uring", "container runtimes block io_uring"},
 		{"SSL", "off", "lower-case letters"},
 		{"work_mem\nssl", "off", "lower-case letters"},

@@ -2,6 +2,7 @@ package release
 
 import (
 	"context"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -81,21 +82,35 @@ func (a arm64) build(t *testing.T, name string) string {
 	t.Helper()
 	image, err := images.Find(name)
 	require.NoError(t, err)
-	if image.Member {
+	t.Logf("building %s", name)
+	ref, err := a.EnsureImage(t.Context(), a.convert(t, image))
+	require.NoError(t, err)
+	return ref
+}
+
+// convert returns an image, and those that it is built on, for arm64.
+func (a arm64) convert(t *testing.T, image images.Image) images.Image {
+	t.Helper()
+	if image.Name == images.Manager {
+		image.Context = a.programs
+	} else {
 		recipe, err := os.ReadFile(filepath.Join(a.Root, image.Context, "Dockerfile"))
 		require.NoError(t, err)
 		image.Recipe = []byte(strings.ReplaceAll(string(recipe), "FROM debian:", "FROM docker.io/arm64v8/debian:"))
+	}
+	if image.Member {
 		member, err := os.ReadFile(filepath.Join(a.programs, "bin/member"))
 		require.NoError(t, err)
-		image.Files = map[string][]byte{"member": member}
-	} else {
-		image.Context = a.programs
+		files := map[string][]byte{"member": member}
+		maps.Copy(files, image.Files)
+		image.Files = files
 	}
-	image.Name, image.Suite = "arm64/"+name, ""
-	t.Logf("building %s", image.Name)
-	ref, err := a.EnsureImage(t.Context(), image)
-	require.NoError(t, err)
-	return ref
+	bases := map[string]images.Image{}
+	for argument, base := range image.Bases {
+		bases[argument] = a.convert(t, base)
+	}
+	image.Name, image.Suite, image.Bases = "arm64/"+image.Name, "", bases
+	return image
 }
 
 // start builds an image, runs a script in it until the test ends, and returns the container.

@@ -40,3 +40,19 @@ func TestEdit_CreatesTheFile(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "name: shop\n", string(after))
 }
+
+func TestEdit_WritesListsAndFillsEmptyKeys(t *testing.T) {
+	after, err := edit([]byte("apps:\n  api:\n  web:\n    command: old\n    healthcheck: [old]\n"), []Change{
+		{Path: []string{"apps", "api", "port"}, Value: "80", Plain: true},
+		{Path: []string{"apps", "web", "command"}, List: []string{"serve", "80"}},
+		{Path: []string{"apps", "web", "healthcheck"}, Value: "none"},
+	})
+	require.NoError(t, err)
+	require.Equal(t, `apps:
+  api:
+    port: 80
+  web:
+    command: [serve, "80"]
+    healthcheck: none
+`, string(after))
+}

@@ -23,6 +23,11 @@ func replacing(old, text string) []advice { return []advice{{replace: []string{o
 
 var projectNotes = []noteCase{
 	{
+		note: "healthcheck of mail in pawskind.yaml has no effect", compose: "web: {image: web}",
+		settings: "apps: {mail: {image: mail, port: 80, healthcheck: none}}",
+		advice:   setting("apps: {mail: {image: mail, port: 80, health: /up}}"),
+	},
+	{
 		note: "TAG has no value", compose: "web: {image: web, command: '${TAG}'}",
 		advice: []advice{{files: map[string]string{".env": "TAG=1"}}},
 	},

@@ -92,6 +92,7 @@ func TestDiagnose_OfAReadyAppLeavesOutErrorsThatHaveEnded(t *testing.T) {
 	}
 	old := append(logged(5*time.Minute, refused), logged(0, "exiting")...)
 	require.Len(t, Diagnose(shop, Symptoms{Now: now, Log: old}), 1, "an app that is not ready has not recovered")
+	require.Empty(t, Diagnose(shop, Symptoms{Now: now, Log: old, Check: "HTTP/1.1 404 Not Found"}), "but this one answers")
 }
 
 func TestDiagnose_ShowsTheNewestMessageWithoutPasswords(t *testing.T) {

@@ -26,6 +26,8 @@ type Plan struct {
 	NoApp bool
 	// ownFiles is set if the user has chosen other Compose files than Find would.
 	ownFiles bool
+	// postgres and redis are the servers with their versions.
+	postgres, redis string
 }
 
 // Find finds the applications of a folder. add are those that run beside the services of its Compose file in any case.
@@ -70,6 +72,9 @@ func Find(ctx context.Context, folder, name string, add ...string) (Plan, error)
 	}
 	if plan.Draft.Compose == "" { // otherwise the Compose file has them
 		plan.Draft.Ports = hostPorts(plan.Stack)
+	}
+	if err == nil {
+		plan.describeServers(existing)
 	}
 	return plan, err
 }
@@ -226,9 +231,6 @@ func hostPorts(stack project.Stack) project.Ports {
 	}
 	return project.Ports{Postgres: port(stack.Postgres, 5432), Redis: port(stack.Redis, 6379)}
 }
-
-// NamesOf returns the first host names of a database.
-func NamesOf(d *project.Database) string { return cmp.Or(FirstOf(d.Aliases), d.Service) }
 
 // RouteRows returns a row of a table for each port of a route: its name, its kind, its target and its ports.
 func RouteRows(stack project.Stack) (rows [][]string) {

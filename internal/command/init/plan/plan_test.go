@@ -51,3 +51,15 @@ func TestFind_PassesOverNothingInSilence(t *testing.T) {
 	_, err := planOf(t, map[string]string{"compose.yaml": web + ", profiles: [a, b]}\n"})
 	require.ErrorContains(t, err, "each service of compose.yaml has a profile: a, b")
 }
+
+func TestFind_NamesTheServersAndHowTheyDiffer(t *testing.T) {
+	root := t.TempDir()
+	compose := "services:\n  db: {image: 'postgres:12'}\n  cache: {image: 'valkey/valkey:8'}\n"
+	require.NoError(t, os.WriteFile(filepath.Join(root, "compose.yaml"), []byte(compose), 0o644))
+	plan, err := Find(t.Context(), root, "shop")
+	require.NoError(t, err)
+	require.Equal(t, [][]string{
+		{"PostgreSQL 14", "highly available", "db", ""}, {"Valkey 8", "highly available", "cache", ""},
+	}, plan.DatabaseRows())
+	require.Contains(t, fmt.Sprint(plan.Stack.Notes), "db is PostgreSQL 14, not 12")
+}

@@ -1,0 +1,81 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// outdatedShop replaces files of the shop. Its Compose file has the port and the health check of an earlier version of
+// the app, and nothing creates the tables. Of its two schemas, the larger one no longer runs.
+var outdatedShop = map[string]string{
+	"docker-compose.yml": `services:
+  api:
+    build: api
+    ports: ["8085:8080"]
+    environment: {DATABASE_URL: "postgresql://shop:secret@db/shop"}
+    depends_on: [db]
+    healthcheck: {test: "wget -O- http://localhost:8080/status", interval: 2s}
+  db:
+    image: postgres:17-alpine
+    environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: secret}
+`,
+	"api/server.js": `const pool = new (require("pg").Pool)({ connectionString: process.env.DATABASE_URL });
+const products = () => pool.query("SELECT name FROM products").then((result) => result.rows, console.error);
+pool.on("error", console.error);
+products();
+require("node:http").createServer(async (request, response) => {
+  if (!["/", "/healthz"].includes(request.url)) return response.writeHead(404).end();
+  response.end(JSON.stringify(await products()));
+}).listen(process.env.API_PORT || 3000);
+`,
+	"db/1-tables.sql": "CREATE TABLE products (name product_name);\nCREATE TABLE carts ();\n",
+	"db/schema.sql":   "CREATE TABLE products (name text);\n",
+	"db/seed.sql":     "INSERT INTO products VALUES ('leash');\n",
+}
+
+// A user who does only what pawskind prints has a working app after at most three starts.
+func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
+	in(t, apart, "cures")
+	folder := filepath.Join(home, "outdated")
+	require.NoError(t, os.CopyFS(folder, os.DirFS(filepath.Join(checkout, "test/projects/shop"))))
+	for name, text := range outdatedShop {
+		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644))
+	}
+	try := func(args ...string) result {
+		return command(t, folder, nil, filepath.Join(checkout, "bin/pawskind"), append([]string{"--yes"}, args...)...)
+	}
+	run := func(args ...string) result {
+		r := try(args...)
+		require.Zero(t, r.code, r.all())
+		return r
+	}
+	run("init", "--name", "pawskind-e2e-outdated")
+	defer run("reset", "--confirm", "yes-delete-all-data")
+
+	for _, lines := range [][]string{
+		{`API_PORT: "8080"`, "initScripts: [db/schema.sql, db/seed.sql]"},
+		{"healthcheck: wget -O- http://localhost:8080/healthz"},
+	} {
+		failed := try("up")
+		require.NotZero(t, failed.code, failed.all())
+		require.Contains(t, failed.all(), "pawskind doctor --fix")
+		run("doctor", "--fix")
+		written, err := os.ReadFile(filepath.Join(folder, "pawskind.yaml"))
+		require.NoError(t, err)
+		for _, line := range lines {
+			require.Contains(t, failed.all(), line)
+			require.Contains(t, string(written), line)
+		}
+	}
+	run("up")
+	require.JSONEq(t, `[{"name": "leash"}]`, fetch(t, shopPort, "/"), "the scripts ran once")
+	require.Contains(t, run("doctor", "--fix").all(), "stays as it is")
+
+	run("psql", "--", "-c", "DELETE FROM products")
+	run("db", "reset")
+	require.Equal(t, "leash", strings.TrimSpace(run("psql", "--", "-Atc", "SELECT name FROM products").stdout))
+}
