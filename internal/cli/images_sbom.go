@@ -17,8 +17,8 @@ func (r *root) sbom() *cobra.Command {
 	var folder string
 	c := &cobra.Command{
 		Use: "sbom [IMAGE...]", Short: "List the packages in images",
-		Long: `Lists the Debian packages, Go modules, npm packages and Maven artifacts that are in
-the images: in all of them, or in the named ones.
+		Long: `Lists the packages of Debian, conda-forge, PyPI and npm, the Go modules and the Maven
+artifacts that are in the images: in all of them, or in the named ones.
 
 With --write, it writes a CycloneDX document IMAGE.cdx.json for each image, which
 vulnerability scanners can read.`,

@@ -39,8 +39,8 @@ same for the image in the Compose file, if the data was created with another one
 	c.AddCommand(postgres, &cobra.Command{
 		Use: "redis", Args: arguments(cobra.NoArgs), Short: "Run the Redis or Valkey that the Compose file names now",
 		Long: `It saves a snapshot, and starts the stack again with that server. The keys stay if the server is the
-same product in a newer version, or Valkey after Redis 7.2 or older. Otherwise it starts empty; the
-command says so, and asks first.`,
+same product in a newer version, or Valkey after Redis 7.2 or older, and has no fewer modules.
+Otherwise it starts empty; the command says so, and asks first.`,
 		Example: "  pawskind upgrade redis",
 		RunE: r.with(func(c *cobra.Command, app *App, _ []string) error {
 			return upgrade.Redis(c.Context(), app.Workspace, app.UI)

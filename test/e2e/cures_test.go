@@ -75,7 +75,12 @@ func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
 	require.JSONEq(t, `[{"name": "leash"}]`, fetch(t, shopPort, "/"), "the scripts ran once")
 	require.Contains(t, run("doctor", "--fix").all(), "stays as it is")
 
-	run("psql", "--", "-c", "DELETE FROM products")
+	// A script that has failed is not forgotten.
+	seed := filepath.Join(folder, "db/seed.sql")
+	require.NoError(t, os.WriteFile(seed, []byte("INSERT INTO nowhere VALUES (1);\n"), 0o644))
+	require.Contains(t, try("db", "reset").all(), "seed.sql failed")
+	require.NoError(t, os.WriteFile(seed, []byte(outdatedShop["db/seed.sql"]), 0o644))
+	require.Contains(t, run("up").all(), "initScripts have not finished")
 	run("db", "reset")
 	require.Equal(t, "leash", strings.TrimSpace(run("psql", "--", "-Atc", "SELECT name FROM products").stdout))
 }

@@ -58,9 +58,9 @@ func (s *Start) runScripts(ctx context.Context) error {
 	if err != nil || s.declared == nil {
 		return err
 	}
-	ran, err := s.declared.Run(ctx, report.Leader, show)
-	if err == nil && !ran {
-		s.Note("initScripts were not run, because the database already has tables. To replace it: pawskind db reset")
+	notRun, err := s.declared.Run(ctx, report.Leader, show)
+	if notRun != "" {
+		s.Note("%s. To replace the database: pawskind db reset", notRun)
 	}
 	return err
 }

@@ -79,7 +79,7 @@ func (m major) run(ctx context.Context, onlyRehearse bool) error {
 	if err != nil {
 		return m.stay(ctx, saved, err)
 	}
-	m.user.Done("PostgreSQL is %s now, with all data. That of %s is the snapshot %s.", m.to, m.from, saved)
+	m.user.Done("PostgreSQL is %s now, with all data. The data from before is the snapshot %s.", m.to, saved)
 	return up.Up(ctx, m.Workspace, m.user, options)
 }
 

@@ -32,10 +32,10 @@ func Of(c *project.Config, env *v1alpha1.PawsEnvironment) []Want {
 	})
 }
 
-// sqlFiles returns the files that apps name as migrations and seeds, unless they are among their sources.
+// sqlFiles returns the files that apps name as migrations, seeds and init scripts, unless they are among their sources.
 func sqlFiles(apps []project.App) (list []project.Read) {
 	for _, app := range apps {
-		for _, path := range []string{app.Migrations, app.Seed} {
+		for _, path := range append([]string{app.Migrations, app.Seed}, app.InitScripts...) {
 			if path == "" {
 				continue
 			}

@@ -65,34 +65,49 @@ func (d *Declared) record() string {
 
 func (d *Declared) names() (text string) {
 	for _, file := range d.Files {
-		text += filepath.Base(file) + "\n"
+		name, _ := filepath.Rel(d.config.Root, file) // both are absolute
+		text += name + "\n"
 	}
 	return text
 }
 
-// Run runs the files on the leader as the project's user. It returns false if the database has tables already.
-func (d *Declared) Run(ctx context.Context, leader string, show func(script string)) (ran bool, err error) {
+// unfinished is the record while the files run.
+const unfinished = "unfinished\n"
+
+// Run runs the files on the leader as the project's user. If the database has tables, it returns why it has not.
+func (d *Declared) Run(ctx context.Context, leader string, show func(script string)) (notRun string, err error) {
 	tables, err := HasTables(ctx, d.config, d.engine, leader)
 	if err != nil {
-		return false, problem.New(problem.InitScriptFailed, "cannot list the tables on %s", leader).Because(err)
+		return "", problem.New(problem.InitScriptFailed, "cannot list the tables on %s", leader).Because(err)
+	}
+	if seen, _ := confined.ReadOwn(d.record()); tables && string(seen) == unfinished { // Pending reports an error
+		return "WARNING: initScripts have not finished, so tables or rows are missing", nil
+	}
+	if tables {
+		return "initScripts were not run, because the database already has tables", d.write(d.names())
+	}
+	if err := d.write(unfinished); err != nil {
+		return "", err
 	}
 	for _, file := range d.Files {
-		if tables {
-			break
-		}
 		show(filepath.Base(file))
 		text, err := confined.ReadData(file)
 		if err == nil {
 			err = psql(ctx, d.config, d.engine, leader, engine.Process{In: bytes.NewReader(text), Out: io.Discard})
 		}
 		if err != nil {
-			return false, problem.New(problem.InitScriptFailed, "the script %s failed", project.Relative(file)).Because(err)
+			return "", problem.New(problem.InitScriptFailed, "the script %s failed", project.Relative(file)).Because(err).
+				Do("Correct it. Then run pawskind up, and pawskind db reset")
 		}
 	}
-	if err := confined.WriteFile(d.record(), []byte(d.names()), 0o600); err != nil {
-		return false, problem.New(problem.FileFailed, "cannot write %s", d.record()).Because(err)
+	return "", d.write(d.names())
+}
+
+func (d *Declared) write(record string) error {
+	if err := confined.WriteFile(d.record(), []byte(record), 0o600); err != nil {
+		return problem.New(problem.FileFailed, "cannot write %s", d.record()).Because(err)
 	}
-	return !tables, nil
+	return nil
 }
 
 // anyTable finds a table that belongs neither to PostgreSQL nor to an extension.

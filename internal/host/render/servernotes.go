@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
 	"github.com/paws360/pawskind/internal/host/images"
@@ -110,6 +111,9 @@ func redisNote(db *project.Database, p ServerPlan) string {
 		return fmt.Sprintf("%s is %s, not %s: its data keeps its server. %s", db.Service, runs, asked, change)
 	case unknown == nil && major < serverimage.OldestRedis:
 		return tooOldRedis(db, runs, asked)
+	case packaged && strings.Contains(db.Server.Release, ".") &&
+		images.RedisPackages(has.Product, db.Server.Release) != p.Packages:
+		return fmt.Sprintf("%s is %s, not %s: its data keeps its server. %s", db.Service, p.Title(), db.Server.Release, change)
 	case packaged && (db.Server.Needs != "" || db.Server.Bundled):
 		return fmt.Sprintf("%s lacks %s: its data was created with pawskind's packages. %s", db.Service,
 			cmp.Or(db.Server.Needs, "the modules of "+db.Server.Source+", such as JSON and search"), change)

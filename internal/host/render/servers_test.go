@@ -114,6 +114,16 @@ func TestServerNotes_EndWithTheirAdvice(t *testing.T) {
 	require.NoError(t, SetServers(data, "shop", Servers{Redis: own(serverimage.Valkey, "8.1.1")}))
 	require.Empty(t, ServerNotes(c, data), "after upgrade redis")
 
+	packaged := func(release string) Servers {
+		facts := serverimage.Facts{Product: serverimage.Redis, Version: release + ".1"}
+		return Servers{Redis: &Server{Packages: "redis-" + release, Facts: facts}}
+	}
+	c, data = withServers(t, "image: postgres:17", "image: redis:7.4", earlier("17", "en_US.UTF-8"))
+	require.NoError(t, SetServers(data, "shop", packaged("7.0")))
+	require.Contains(t, ServerNotes(c, data)[0].Text, "cache is Redis 7.0, not 7.4")
+	require.NoError(t, SetServers(data, "shop", packaged("7.4")))
+	require.Empty(t, ServerNotes(c, data))
+
 	c, data = withServers(t, "image: spilo, environment: {PATRONI_NAME: a}", "image: redis:8", "")
 	require.Contains(t, ServerNotes(c, data)[0].Text, `spec: {postgres: {version: "17"}}`)
 	c.Spec = map[string]any{"postgres": map[string]any{"version": "17"}}
