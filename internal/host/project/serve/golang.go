@@ -23,15 +23,21 @@ var (
 		`echo\.New\(|fiber\.New\(|iris\.(?:Default|New)\(|grpc\.NewServer\(|fasthttp\.|web\.Run\()`)
 	// goPorts match where a server listens, the most certain one first.
 	goPorts = []*regexp.Regexp{
-		regexp.MustCompile(`"(?:\w+_)?PORT"\s*,\s*"?:?(\d{2,5})\b`),
+		regexp.MustCompile(`"(?:\w*(?:APP|API|HTTP|WEB|LISTEN|SERVER)_)?PORT"\s*,\s*"?:?(\d{2,5})\b`),
 		regexp.MustCompile(`(?:ListenAndServe(?:TLS)?|\.Run|\.Start|\.Listen)\(\s*(?:"tcp"\s*,\s*)?"[\w.]*:(\d{2,5})"`),
 		regexp.MustCompile(`\bAddr:\s*"[\w.]*:(\d{2,5})"`),
+		regexp.MustCompile(`"\w+_PORT"\s*,\s*"?:?(\d{2,5})\b`),
 		// A flag, such as flag.String("addr", ":8080", "...").
 		regexp.MustCompile(`(?i)\.(?:String|Int)(?:Var)?\((?:&[\w.]+,\s*)?"[\w.-]*(?:port|addr|listen|http)[\w.-]*"\s*,\s*` +
 			`"?(?:[\w.]*:)?(\d{2,5})\b`),
 		regexp.MustCompile(`(?i)port\b[^\n]*(?:envDefault|default):"(\d{2,5})"`),
 		regexp.MustCompile(`(?i)\b(?:port|addr|address)\s*(?:string|int)?\s*:?=\s*"?(?:[\w.]*:)?(\d{2,5})\b`),
 	}
+	// ofClient matches a setting whose name is that of another server, such as DB_PORT or smtp-port.
+	ofClient = regexp.MustCompile(`(?i)(?:\b|_)(?:db|database|pg|postgres(?:ql)?|mysql|mongo(?:db)?|redis|valkey|cache|` +
+		`smtp|e?mail|amqp|rabbit(?:mq)?|kafka|nats)[_.-]\w*(?:port|addr)`)
+	// clientPorts are the usual ports of databases, brokers and mail servers.
+	clientPorts = []int{25, 465, 587, 1025, 1433, 3306, 4222, 5432, 5672, 6379, 9092, 11211, 26379, 27017}
 )
 
 // findGo returns the commands of a Go module that listen on a port.
@@ -105,13 +111,16 @@ func (m goSources) reached(folder string) []string {
 	return files
 }
 
-// port returns where the server in these files listens.
+// port returns where the server in these files listens. It skips the ports that the server connects to.
 func (m goSources) port(files []string) (int, Place) {
 	for _, pattern := range goPorts {
 		for _, name := range files {
 			content := m.read(name)
-			if match := pattern.FindStringSubmatchIndex(content); match != nil {
-				return number(content[match[2]:match[3]]), Place{name, lineAt(content, match[0])}
+			for _, match := range pattern.FindAllStringSubmatchIndex(content, -1) {
+				port := number(content[match[2]:match[3]])
+				if !slices.Contains(clientPorts, port) && !ofClient.MatchString(content[match[0]:match[1]]) {
+					return port, Place{name, lineAt(content, match[0])}
+				}
 			}
 		}
 	}

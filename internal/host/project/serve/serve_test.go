@@ -245,3 +245,17 @@ func TestFind_OtherLanguages(t *testing.T) {
 		})
 	}
 }
+
+func TestFind_SkipsThePortsThatAGoServerConnectsTo(t *testing.T) {
+	for code, want := range map[string]int{
+		`env("DB_PORT", "5544"); http.ListenAndServe(":8081", nil)`:                     8081,
+		`env("SEARCH_PORT", "7700"); http.ListenAndServe(":8081", nil)`:                 8081,
+		`env("SHOP_DB_PORT", "5544"); env("SHOP_PORT", "8082"); net.Listen()`:           8082,
+		`redis.Options{Addr: "localhost:6379"}; http.Server{Addr: ":8083"}`:             8083,
+		`flag.Int("smtp-port", 2525, ""); flag.Int("port", 8084, ""); net.Listen()`:     8084,
+		`env("MAIL_SERVER_PORT", "2525"); const port = 5432; http.ListenAndServe(a, b)`: goPort,
+	} {
+		servers := find(map[string]string{"go.mod": "module shop", "main.go": "func main() {" + code + "}"})
+		require.Equal(t, want, servers[0].Port, code)
+	}
+}
