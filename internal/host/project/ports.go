@@ -193,7 +193,23 @@ func (c *Config) choosePorts() (err error) {
 		}
 	})
 	c.noteOldAddresses(asked)
+	c.noteSharedPorts()
 	return err
+}
+
+// noteSharedPorts adds a note for each app that has the host port of a database.
+func (c *Config) noteSharedPorts() {
+	ports := c.HostPorts()
+	for _, database := range ports {
+		for _, app := range ports {
+			if app.Number == database.Number && strings.HasPrefix(database.Key, "ports.") &&
+				strings.HasPrefix(app.Key, "apps.") {
+				c.Stack.Notes = append(c.Stack.Notes, Note{Text: fmt.Sprintf(
+					"%s and %s both have port %d on this machine. Set another port as %s in %s",
+					app.Service, database.Service, app.Number, app.Key, File)})
+			}
+		}
+	}
 }
 
 // noteOldAddresses adds a note for each variable that names a port which an app has elsewhere, but not here.

@@ -78,6 +78,12 @@ var projectNotes = []noteCase{
 		note: "The ports of web are on 127.0.0.1", compose: `web: {image: web, ports: ["127.0.0.2:80:80"]}`,
 		advice: setting("bind: 127.0.0.2"),
 	},
+	{
+		note:     "web and PostgreSQL both have port 5544",
+		compose:  `db: {image: "postgres:17", ports: ["5544:5432"]}`,
+		settings: "apps: {web: {image: web, port: 80, hostPort: 5544}}",
+		advice:   setting("apps: {web: {image: web, port: 80, hostPort: 8080}}"),
+	},
 }
 
 const socket = `volumes: ["/var/run/docker.sock:/var/run/docker.sock"]`
