@@ -196,6 +196,10 @@ var advices = map[string]struct {
 			u.write(advice[4], u.read(advice[3]))
 		}, "a b",
 	},
+	"a loopback host in the example": {
+		files{"package.json": node, "server.js": "f(env.SHOP_NIC)", ".env.example": "SHOP_NIC=127.0.0.1\n"},
+		`does not get (\w+), because localhost .*` + underEnv, setVariables, "shop",
+	},
 }
 
 func TestFind_EndsEachNoteWithItsAdvice(t *testing.T) {

@@ -107,6 +107,8 @@ func (f *Found) variableNotes(c *connector, group []Service) (notes []project.No
 		{c.missing, "%s reads variables that nothing sets: %s. Set them"},
 		{c.unused, "%s does not get these variables of the example: %s. If it needs them, set them"},
 		{c.stranded, "%s has localhost in %s, which is its own pod here. Set the address of the service"},
+		{c.loopbacks, "%s does not get %s, because localhost is its own pod here. " +
+			"Set 0.0.0.0 to listen, or the name of a service to connect,"},
 	} {
 		uses := slices.DeleteFunc(finding.uses, func(u use) bool { return f.keepDeclared(group, u.name) })
 		if len(uses) == 0 {

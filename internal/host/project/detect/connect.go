@@ -73,6 +73,12 @@ var (
 	// listenVariable and portVariable match variables that say where the application itself listens.
 	listenVariable = regexp.MustCompile(`^(HOST|(BIND|LISTEN|SERVER|HTTP)_(HOST|ADDR|ADDRESS))$`)
 	portVariable   = regexp.MustCompile(`^((APP|API|HTTP|WEB|LISTEN|SERVER)_)?PORT$`)
+	// listenHostVariable matches further names for that address. They count only if the value is a host without a port.
+	listenHostVariable = regexp.MustCompile(`^(BIND|LISTEN|HTTP)(_(URL|IP|INTERFACE))?$`)
+	// onlyLoopback matches a value that is only a loopback host.
+	onlyLoopback = regexp.MustCompile(`^(?i:` + loopback + `|::1|\[::1\])$`)
+	// publicName matches variables with the name under which a browser reaches the application. localhost is right there.
+	publicName = regexp.MustCompile(`(?i)domain|allowed|trusted|cookie|(^|_)RP_?ID$|^SERVER_NAME$`)
 )
 
 // connector sets the variables of one application.
@@ -85,6 +91,8 @@ type connector struct {
 	missing, unused []use
 	// stranded are the settings with an address of this machine that no variable replaces.
 	stranded []use
+	// loopbacks are the settings of an example that are only a loopback host. The application does not get them.
+	loopbacks []use
 }
 
 // connect gives a service the settings that it has on the developer's machine, with the addresses of the environment.
@@ -137,6 +145,8 @@ func (c *connector) set(name string) {
 		if v.example && v.text != "" && (c.isRead(name) || !c.shared) {
 			c.unused = append(c.unused, use{name: name, place: v.place})
 		}
+	case onlyLoopback.MatchString(v.text) && !v.private && !forBrowser.MatchString(name) && !publicName.MatchString(name):
+		c.loopbacks = append(c.loopbacks, use{name: name, place: v.place})
 	case v.text != "" && !v.private:
 		c.Env[name], c.Origins["env"] = v.text, "some are examples from "+v.place.File
 	case slices.ContainsFunc(c.stranded, func(other use) bool { return other.name == name }):
@@ -172,7 +182,9 @@ func (c *connector) setListener(name string) bool {
 	if !startsItself || !c.isRead(name) || c.Port == 0 {
 		return false
 	}
-	if host, port, hasPort := strings.Cut(v.text, ":"); listenVariable.MatchString(name) && localHost.MatchString(host) {
+	host, port, hasPort := strings.Cut(v.text, ":")
+	listens := listenVariable.MatchString(name) || !hasPort && listenHostVariable.MatchString(name)
+	if listens && localHost.MatchString(host) {
 		if c.Env[name] = "0.0.0.0"; hasPort && number(port) > 0 {
 			c.Env[name] += ":$(PORT)"
 		}

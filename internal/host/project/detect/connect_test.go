@@ -111,6 +111,12 @@ func TestCompare_GivesAppsTheirSettings(t *testing.T) {
 				"ConnectionStrings__Shop":    fmt.Sprintf(npgsqlPairs, "$(PGDATABASE)") + ";Maximum Pool Size=5",
 			},
 		},
+		"a loopback host to listen on, and one for the browser": {
+			goApp, files{
+				"a.go":         `os.Getenv("HTTP_URL"); os.Getenv("COOKIE_DOMAIN")`,
+				".env.example": "HTTP_URL=127.0.0.1\nCOOKIE_DOMAIN=localhost\n",
+			}, files{"HTTP_URL": "0.0.0.0", "COOKIE_DOMAIN": "localhost"},
+		},
 		"another app of the sources": {
 			files{"a/package.json": server, "b/go.mod": "module b", "b/main.go": goMain},
 			files{"a/a.js": "fetch(process.env.API_URL || 'http://localhost:9000')"}, files{"API_URL": "http://b:9000"},
