@@ -200,6 +200,11 @@ var advices = map[string]struct {
 		files{"package.json": node, "server.js": "f(env.SHOP_NIC)", ".env.example": "SHOP_NIC=127.0.0.1\n"},
 		`does not get (\w+), because localhost .*` + underEnv, setVariables, "shop",
 	},
+	"a server for Bun": {
+		files{"package.json": `{"scripts": {"start": "bun main.ts"}, "dependencies": {"pg": "8"}}`},
+		`^package.json:0: shop does not run: its start script needs bun, .* Add a (Dockerfile) beside this file.*$`,
+		func(u *user, advice []string) { u.write(advice[1], "FROM oven/bun\nCOPY . .\nCMD bun main.ts\n") }, "shop",
+	},
 }
 
 func TestFind_EndsEachNoteWithItsAdvice(t *testing.T) {

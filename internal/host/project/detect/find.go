@@ -131,6 +131,10 @@ func (f *Found) addServices() {
 		if slices.Contains(packed, m) {
 			continue
 		}
+		if m.kind == project.KindNode && m.pkg.missingRuntime() != "" {
+			f.general = append(f.general, f.noteRuntime(*m))
+			continue
+		}
 		s := f.service(m)
 		if command := m.pkg.devServer(); command != nil {
 			s.Command, s.Origins["command"] = command, "it has no start script"

@@ -1,6 +1,7 @@
 package detect
 
 import (
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -102,3 +103,23 @@ func (t *tree) nodeWebProcess(m module) (string, place) {
 }
 
 var startScript = regexp.MustCompile(`^(npm|yarn|pnpm)( run)? start$`)
+
+// otherRuntime matches a script that calls Bun or Deno. Its group is the name of the runtime's package.
+var otherRuntime = regexp.MustCompile(`(?:^|[\s;&|])(bun|deno)x?\s`)
+
+// missingRuntime returns the runtime that the start script calls and that the recipe's image lacks, or "".
+func (p packageJSON) missingRuntime() string {
+	match := otherRuntime.FindStringSubmatch(p.Scripts["start"] + " " + p.start())
+	if match == nil || p.Dependencies[match[1]] != "" {
+		return ""
+	}
+	return match[1]
+}
+
+// noteRuntime returns the note about a server that does not run because its runtime is missing.
+func (f *Found) noteRuntime(m module) project.Note {
+	name := folderName(f.tree.root, m.folder)
+	return project.Note{File: path.Join(m.folder, "package.json"), LeftOut: name, Text: fmt.Sprintf(
+		"%s does not run: its start script needs %s, and pawskind's image has only Node.js. "+
+			"Add a Dockerfile beside this file, and run pawskind init --force", name, m.pkg.missingRuntime())}
+}

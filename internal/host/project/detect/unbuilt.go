@@ -25,6 +25,11 @@ func (f *Found) noteUnbuilt() (notes []project.Note) {
 			cover(f.relative(s.Path))
 		}
 	}
+	for _, m := range f.modules {
+		if m.kind == project.KindNode && m.pkg.missingRuntime() != "" { // it has a note of its own
+			cover(m.folder)
+		}
+	}
 	for _, folder := range f.tree.names {
 		for _, name := range f.tree.folders[folder] {
 			language := languageOfManifest(name)
