@@ -85,6 +85,9 @@ const (
 	databases = "services:\n  db: {image: 'postgres:17', environment: {POSTGRES_PASSWORD: a}, ports: ['5544:5432']}\n"
 	node      = `{"scripts": {"start": "node server.js"}}`
 	image     = "FROM elixir\nCOPY . .\nEXPOSE 4000\nCMD mix run\n"
+	goServer  = "package main\nfunc main() { net.Listen() }\n"
+	loadsEnv  = "if err := godotenv.Load(); err != nil {\nlog.Fatal(err)\n}\n"
+	goImage   = "FROM golang AS build\nCOPY . .\nRUN go build\nFROM alpine\nCOPY --from=build /shop /\nCMD /shop\n"
 	underEnv  = ` under env of (.+) in pawskind.yaml`
 )
 
@@ -204,6 +207,23 @@ var advices = map[string]struct {
 		files{"package.json": `{"scripts": {"start": "bun main.ts"}, "dependencies": {"pg": "8"}}`},
 		`^package.json:0: shop does not run: its start script needs bun, .* Add a (Dockerfile) beside this file.*$`,
 		func(u *user, advice []string) { u.write(advice[1], "FROM oven/bun\nCOPY . .\nCMD bun main.ts\n") }, "shop",
+	},
+	"a required .env that does not exist": {
+		files{"go.mod": "module shop", "main.go": goServer + loadsEnv}, `main.go:3: shop stops without .* Create (\S+),`,
+		func(u *user, advice []string) { u.write(advice[1], "") }, "shop",
+	},
+	"a required .env that the Dockerfile does not copy": {
+		files{"go.mod": "module shop", "main.go": goServer + loadsEnv, "Dockerfile": goImage, ".env": ""},
+		`stops without .* Let it continue`,
+		func(u *user, _ []string) { u.replace("main.go", "log.Fatal", "log.Print") }, "shop",
+	},
+	"a .env that is required outside production": {
+		files{
+			"go.mod": "module shop", "main.go": goServer + `if os.Getenv("STAGE") != "live" {` + loadsEnv + "}",
+			"Dockerfile": goImage, ".env.example": "STAGE=dev\n",
+		},
+		`stops without .* set (STAGE: live)` + underEnv,
+		func(u *user, advice []string) { u.replace(project.File, "STAGE: dev", advice[1]) }, "shop",
 	},
 }
 

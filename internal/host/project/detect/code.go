@@ -23,6 +23,8 @@ type code struct {
 	connections []use
 	// loadsEnv is set if a library reads .env.
 	loadsEnv bool
+	// strictLoads are the calls that fail without .env.
+	strictLoads []strictLoad
 }
 
 // extensions are those of the files with the code of each kind. The empty kind is a language without a recipe.
@@ -105,6 +107,7 @@ func (c *code) addFile(file, content string, index map[string]int) {
 		return
 	}
 	c.loadsEnv = c.loadsEnv || envLoader.MatchString(content)
+	c.strictLoads = append(c.strictLoads, strictLoadsIn(file, content)...)
 	for _, u := range readsIn(file, content) {
 		c.words[u.name] = true
 		i, known := index[u.name]

@@ -50,7 +50,7 @@ func (f *Found) complete(found []Service, stack project.Stack) (services []Servi
 			}
 		}
 		more = slices.DeleteFunc(more, func(n project.Note) bool { return slices.Contains(notes, n) })
-		notes = slices.Concat(notes, f.variableNotes(c, group), f.localNotes(c), more)
+		notes = slices.Concat(notes, f.variableNotes(c, group), f.dotEnvNotes(c, group), f.localNotes(c), more)
 		all = append(all, group...)
 	}
 	return all, notes
@@ -96,10 +96,6 @@ func assignDatabases(services []Service, stack project.Stack) {
 
 // variableNotes names the variables that an app and its workers lack. One that pawskind.yaml has already is kept.
 func (f *Found) variableNotes(c *connector, group []Service) (notes []project.Note) {
-	var apps []string
-	for _, s := range group {
-		apps = append(apps, s.Name)
-	}
 	for _, finding := range []struct {
 		uses []use
 		text string
@@ -124,10 +120,19 @@ func (f *Found) variableNotes(c *connector, group []Service) (notes []project.No
 		notes = append(notes, project.Note{
 			File: uses[0].place.File, Line: uses[0].place.Line,
 			Text: fmt.Sprintf(finding.text+" under env of %s in %s",
-				c.Name, strings.Join(names, ", "), strings.Join(apps, " and "), project.File),
+				c.Name, strings.Join(names, ", "), namesOf(group), project.File),
 		})
 	}
 	return notes
+}
+
+// namesOf joins the names of an app and its workers.
+func namesOf(group []Service) string {
+	var names []string
+	for _, s := range group {
+		names = append(names, s.Name)
+	}
+	return strings.Join(names, " and ")
 }
 
 // keepDeclared gives each service the value that pawskind.yaml has for its variable. It reports whether all have one.
