@@ -162,7 +162,9 @@ func variablesOf(a project.App, stack project.Stack) map[string]string {
 			values[name] = stack.Postgres.Password
 		}
 	}
-	maps.Copy(values, a.Env)
+	for name, value := range a.Env {
+		values[name] = stack.ResolveLogin(value)
+	}
 	return values
 }
 

@@ -243,7 +243,9 @@ func (c *connector) useTrustedLogin() {
 	if d == nil || !d.Trust || d.Password != "" || d.User == "" || !c.needs(naming.Postgres) {
 		return
 	}
-	c.Env["PGUSER"], c.Env["DATABASE_USERNAME"], c.Env["PGDATABASE"] = d.User, d.User, cmp.Or(d.Name, d.User)
+	c.Env["PGUSER"] = project.ComposeUser
+	c.Env["DATABASE_USERNAME"] = project.ComposeUser
+	c.Env["PGDATABASE"] = project.ComposeDatabase
 	if c.kind == project.KindSpringBoot && c.Env["SPRING_DATASOURCE_URL"] == "" {
 		c.Env["SPRING_DATASOURCE_URL"] = "jdbc:postgresql://$(PGHOST):$(PGPORT)/$(PGDATABASE)"
 	}
@@ -257,9 +259,5 @@ func (c *connector) useRedisLogin() {
 		return
 	}
 	c.Env[user] = "default"
-	if v := c.valueOf(password); c.network.redisIsOpen() || v.text == c.network.Redis.Password && !v.private {
-		c.Env[password] = c.network.Redis.Password
-		return
-	}
-	c.missing = append(c.missing, use{name: password, place: cmp.Or(c.uses[password].place, c.values[password].place)})
+	c.Env[password] = project.ComposeRedisPassword
 }

@@ -91,7 +91,7 @@ func TestCompare_GivesAppsTheirSettings(t *testing.T) {
 		},
 		"a password for Redis without a user": {
 			nodeApp, files{"a.js": "new Redis({password: process.env.REDIS_PASSWORD})"},
-			files{"REDIS_USERNAME": "default", "REDIS_PASSWORD": ""},
+			files{"REDIS_USERNAME": "default", "REDIS_PASSWORD": project.ComposeRedisPassword},
 		},
 		"properties of Spring Boot": {
 			springApp, files{"src/main/resources/application.properties": "spring.mail.host=localhost\nspring.mail.port=2525\n"},
@@ -147,7 +147,9 @@ func TestCompare_KeepsTheDatabaseOfTheComposeFile(t *testing.T) {
 	require.Contains(t, s.Env["DATABASE_URL"], "$(PGPORT)/orders", "a script creates it")
 
 	s = app(project.Stack{Postgres: &project.Database{Port: 5433, User: "u", Name: "orders", Trust: true}})
-	require.Equal(t, files{"PGUSER": "u", "DATABASE_USERNAME": "u", "PGDATABASE": "orders"}, s.Env)
+	require.Equal(t, files{
+		"PGUSER": project.ComposeUser, "DATABASE_USERNAME": project.ComposeUser, "PGDATABASE": project.ComposeDatabase,
+	}, s.Env)
 }
 
 func TestCompare_NamesRequiredVariables(t *testing.T) {
