@@ -88,6 +88,10 @@ var projectNotes = []noteCase{
 
 const socket = `volumes: ["/var/run/docker.sock:/var/run/docker.sock"]`
 
+var secretInFile = []advice{{
+	replace: []string{"external: true", "file: key.txt"}, files: map[string]string{"key.txt": "sesame"},
+}}
+
 var appNotes = []noteCase{
 	{note: "ulimits of a, b has no effect", compose: "a: &a {image: web, ulimits: {nofile: 9}}\n  b: *a"},
 	{note: "not in the one of this machine", compose: "web: {image: web, network_mode: host}"},
@@ -163,6 +167,10 @@ var appNotes = []noteCase{
 		compose: `proxy: {image: traefik, command: --providers.docker}
   web: {image: web, labels: [traefik.http.routers.web.rule=a]}`,
 		advice: replacing("rule=a", "rule=a, traefik.http.services.web.loadbalancer.server.port=81"),
+	},
+	{
+		note: "into web: it is external", compose: "web: {image: web, secrets: [key]}\nsecrets: {key: {external: true}}",
+		advice: secretInFile,
 	},
 }
 
@@ -262,6 +270,11 @@ var databaseNotes = []noteCase{
 	{
 		note: "only a shell can run", compose: redisWith("command: [sh, -c, 'redis-server --requirepass $$(pwgen)']"),
 		advice: replacing("$$(pwgen)']", "$$WORD'], environment: {WORD: sesame}"),
+	},
+	{
+		note: "db gets no password from /run/secrets/key", advice: secretInFile,
+		compose: `db: {image: "postgres:17", secrets: [key], environment: {POSTGRES_PASSWORD_FILE: /run/secrets/key}}
+secrets: {key: {external: true}}`,
 	},
 }
 

@@ -203,3 +203,14 @@ func TestRead_HasOneNoteForEachProfile(t *testing.T) {
 	t.Setenv("COMPOSE_PROFILES", "tools")
 	require.Contains(t, noteTexts(readProject(t, root, nil))[0], "COMPOSE_PROFILES=tools,packed in the shell")
 }
+
+func TestRead_RequiresAPasswordIfItsFileCannotBeRead(t *testing.T) {
+	root := newFolder(t)
+	writeFiles(t, root, map[string]string{
+		"compose.yaml": `services: {db: {image: "postgres:17", environment: {POSTGRES_PASSWORD_FILE: /key}}}`,
+		project.File:   "compose: compose.yaml",
+	})
+	env, err := (&Workspace{Config: readProject(t, root, nil)}).Desired()
+	require.NoError(t, err)
+	require.Equal(t, "password", env.Spec.Postgres.Access)
+}

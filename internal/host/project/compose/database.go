@@ -60,8 +60,13 @@ func (r *reader) postgres() *project.Database {
 	d.User, d.Password, d.Name = login.User, login.Password, login.Name
 	r.addInitScripts(d, first)
 	d.Env, d.Trust = r.environment(first), r.setting(first, "POSTGRES_HOST_AUTH_METHOD") == "trust"
-	// Older images let everybody in then, and newer ones do not start.
-	if d.Password == "" && !m.elects() && !isProvided(first) {
+	switch variable := passwordFileVariable(d.Env); {
+	case d.Password != "" || d.Trust || m.elects() || isProvided(first):
+	case variable != "":
+		r.note(r.lines.find(first.Name, "environment", variable), "%s gets no password from %s, so it has "+
+			"POSTGRES_PASSWORD of .local/secrets.env. To set your own, mount a file with the password there",
+			first.Name, d.Env[variable])
+	default: // older images let everybody in, and newer ones do not start
 		d.Trust = true
 	}
 	if major, err := strconv.ParseFloat(d.Version, 64); err == nil && major < 14 && !d.Trust {
@@ -86,6 +91,19 @@ func (r *reader) postgres() *project.Database {
 		}
 	}
 	return d
+}
+
+// passwordVariables have the password of a PostgreSQL server.
+var passwordVariables = []string{"POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "POSTGRES_PASS"}
+
+// passwordFileVariable returns the variable that names a file with a server's password, or "".
+func passwordFileVariable(env map[string]string) string {
+	for _, name := range passwordVariables {
+		if env[name+"_FILE"] != "" {
+			return name + "_FILE"
+		}
+	}
+	return ""
 }
 
 // english is the locale of the official image.
@@ -131,7 +149,7 @@ func (r *reader) login(m *member) project.Login {
 	}
 	s := m.ServiceConfig
 	l.User = cmp.Or(l.User, r.setting(s, "POSTGRES_USER", "POSTGRESQL_USERNAME"), "postgres")
-	l.Password = cmp.Or(l.Password, r.setting(s, "POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD", "POSTGRES_PASS"))
+	l.Password = cmp.Or(l.Password, r.setting(s, passwordVariables...))
 	if l.Password == "" && used.User == l.User {
 		l.Password = used.Password
 	}

@@ -15,7 +15,10 @@ import (
 // maxBytes is how much an app can have in files that are no mounts. Kubernetes keeps it in a Secret, which holds 1 MiB.
 const maxBytes = 900 << 10
 
-var errTooLarge = errors.New("too large to mount")
+var (
+	errTooLarge = errors.New("too large to mount")
+	errExternal = errors.New("stored outside the project")
+)
 
 // files returns what a service reads besides the mounts of the project: single files from elsewhere on this machine,
 // and secrets and configs whose content is in the Compose file or in a variable.
@@ -27,6 +30,9 @@ func (r *reader) files(s types.ServiceConfig) []project.Mount {
 		case errors.Is(err, errTooLarge) || size+len(content) > maxBytes:
 			r.note(at, "%s is not mounted into %s: it is too large. Copy it into the project, and mount the copy",
 				target, s.Name)
+		case errors.Is(err, errExternal):
+			r.note(at, "%s is not mounted into %s: it is external, so only Docker Swarm has it. "+
+				"Put its content into a file, and replace external with file: PATH", target, s.Name)
 		case err != nil:
 			r.note(at, "%s is not mounted into %s: it cannot be read", target, s.Name)
 		default:
@@ -93,6 +99,9 @@ func configTarget(config types.ServiceConfigObjConfig) string {
 
 // content returns the content of a secret or a config of the Compose file.
 func (r *reader) content(object types.FileObjectConfig) ([]byte, error) {
+	if object.External {
+		return nil, errExternal
+	}
 	if object.Content != "" || object.Environment != "" {
 		return r.inline(object), nil
 	}

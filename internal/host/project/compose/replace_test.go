@@ -106,7 +106,7 @@ func TestRead_SaysWhichSettingsItCouldNotRead(t *testing.T) {
     environment: {POSTGRES_PASSWORD_FILE: /keys/password}
     volumes: ["./keys:/keys"]
 `})
-	require.Len(t, stack.Notes, 2)
+	require.Len(t, stack.Notes, 3)
 	require.Equal(t, "/etc/redis.conf of cache cannot be read, so its settings are not applied", stack.Notes[0].Text)
 	require.Equal(t, "keys/password of db cannot be read", stack.Notes[1].Text)
 }
