@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"iter"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -71,15 +72,17 @@ func (w *Workspace) LearnSecretsFile(hide *mask.Set) {
 	}
 }
 
-// namesOf returns the names of the project, and of its folders, services, databases and users.
+// namesOf returns the names of the project, and of its folders, services, variables, databases and users.
 func namesOf(config *project.Config) []string {
 	names := []string{config.Name, config.Namespace, config.Root, config.DataDir}
 	for _, app := range config.Stack.Apps {
 		names = append(append(names, app.Name), app.Aliases...)
+		names = slices.AppendSeq(names, maps.Keys(app.Env))
 	}
 	for _, database := range []*project.Database{config.Stack.Postgres, config.Stack.Redis} {
 		if database != nil {
 			names = append(append(names, database.Service), database.Aliases...)
+			names = slices.AppendSeq(names, maps.Keys(database.Env))
 			for _, login := range database.Logins() {
 				names = append(names, login.User, login.Name)
 			}

@@ -70,3 +70,15 @@ func TestMask_ReadsWhatItCanOfABrokenProject(t *testing.T) {
 	require.Error(t, w.Config.Unread)
 	require.Equal(t, "*** ***", w.Mask().Text("marker-env marker-file"))
 }
+
+func TestMask_KeepsTheNamesOfVariables(t *testing.T) {
+	w := withFiles(t, map[string]string{
+		project.File: "compose: compose.yaml",
+		"compose.yaml": `services:
+  web: {image: a, environment: {MAIL_TOKEN: MAIL_TOKEN}}
+  db: {image: "postgres:17", environment: {POSTGRES_PASSWORD: POSTGRES_PASSWORD}}`,
+	})
+	const names = "MAIL_TOKEN, COMPOSE_POSTGRES_PASSWORD"
+	require.Equal(t, names, w.Mask().Text(names))
+	require.Equal(t, "***", w.Mask().Value("MAIL_TOKEN", "MAIL_TOKEN"))
+}
