@@ -35,9 +35,12 @@ func otherFiles(folder string, found detect.Found, stack project.Stack) (notes [
 		}
 	}
 	if len(alternatives) > 0 {
+		advice := "set compose in " + project.File
+		if i := slices.IndexFunc(alternatives, func(file string) bool { return found.KeepsApp(file, stack) }); i >= 0 {
+			advice = fmt.Sprintf("set in %s: compose: %s", project.File, alternatives[i])
+		}
 		notes = append(notes, project.Note{Text: fmt.Sprintf(
-			"Other Compose files are not used: %s. To use one instead, set in %s: compose: %s",
-			FirstOf(alternatives), project.File, alternatives[0])})
+			"Other Compose files are not used: %s. To use one instead, %s", FirstOf(alternatives), advice)})
 	}
 	if len(additions) == 0 {
 		return notes

@@ -225,6 +225,18 @@ var advices = map[string]struct {
 		`stops without .* set (STAGE: live)` + underEnv,
 		func(u *user, advice []string) { u.replace(project.File, "STAGE: dev", advice[1]) }, "shop",
 	},
+	"whole stacks with and without the app": {
+		files{
+			"compose.yaml": databases + "  web: {build: .}\n", "Dockerfile": image, "sql/Dockerfile": image,
+			"compose.a.yaml": databases + "  tables: {build: sql}\n", "compose.b.yaml": databases + "  live: {build: .}\n",
+		},
+		`To use one instead, set in pawskind.yaml: (.*)`, setCompose, "live",
+	},
+	"a whole stack without the app": {
+		files{"compose.yaml": databases + "  web: {build: .}\n", "Dockerfile": image, "compose.a.yaml": databases},
+		`not used: (\S+)\. To use one instead, set compose in`,
+		func(u *user, advice []string) { setCompose(u, []string{"", "compose: " + advice[1]}) }, "shop",
+	},
 }
 
 func TestFind_EndsEachNoteWithItsAdvice(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/cli"
 	"go.yaml.in/yaml/v3"
 
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/yamltree"
 )
 
@@ -131,6 +132,18 @@ func (f Found) SharesService(file, other string) bool {
 		}
 	}
 	return false
+}
+
+// KeepsApp reports whether a Compose file has one of the applications that a stack builds, by its name or its build
+// context. It is true for a stack that builds none.
+func (f Found) KeepsApp(file string, stack project.Stack) bool {
+	root, _ := f.tree.parseCompose(file)
+	others := f.inactiveServices(file, project.Stack{})
+	built := slices.DeleteFunc(slices.Clone(stack.Apps), func(app project.App) bool { return !f.isBuiltApp(app) })
+	return len(built) == 0 || slices.ContainsFunc(built, func(app project.App) bool {
+		return yamltree.Get(root, "services", app.Name) != nil ||
+			slices.ContainsFunc(others, func(other project.App) bool { return other.Path == app.Path })
+	})
 }
 
 // IsForDevelopment reports whether the name of a Compose file shows no other purpose, such as production.
