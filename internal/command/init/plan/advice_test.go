@@ -237,6 +237,11 @@ var advices = map[string]struct {
 		`not used: (\S+)\. To use one instead, set compose in`,
 		func(u *user, advice []string) { setCompose(u, []string{"", "compose: " + advice[1]}) }, "shop",
 	},
+	"a worker that connects to localhost": {
+		files{"package.json": node, "queue.js": "connect('redis://localhost')", "Procfile": "jobs: node j\n"},
+		`shop and jobs use localhost, .* such as (\w+)`,
+		func(u *user, advice []string) { u.replace("queue.js", `'.*'`, "process.env."+advice[1]) }, "shop jobs",
+	},
 }
 
 func TestFind_EndsEachNoteWithItsAdvice(t *testing.T) {

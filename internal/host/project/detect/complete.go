@@ -50,7 +50,7 @@ func (f *Found) complete(found []Service, stack project.Stack) (services []Servi
 			}
 		}
 		more = slices.DeleteFunc(more, func(n project.Note) bool { return slices.Contains(notes, n) })
-		notes = slices.Concat(notes, f.variableNotes(c, group), f.dotEnvNotes(c, group), f.localNotes(c), more)
+		notes = slices.Concat(notes, f.variableNotes(c, group), f.dotEnvNotes(c, group), f.localNotes(c, group), more)
 		all = append(all, group...)
 	}
 	return all, notes

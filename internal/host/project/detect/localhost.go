@@ -107,15 +107,17 @@ func (f *Found) localLines(c *connector) (listening, connecting []place) {
 	return listening, connecting
 }
 
-// localNotes names the lines with which an application does not work in a pod.
-func (f *Found) localNotes(c *connector) (notes []project.Note) {
+// localNotes names the lines with which an application does not work in a pod. group has the application and its
+// workers, which connect with the same lines.
+func (f *Found) localNotes(c *connector, group []Service) (notes []project.Note) {
 	listening, connecting := f.localLines(c)
 	for _, finding := range []struct {
 		places []place
+		apps   []Service
 		advice string
 	}{
-		{listening, "Listen on 0.0.0.0"},
-		{connecting, "Take the address from a variable, such as DATABASE_URL or REDIS_URL"},
+		{listening, group[:1], "Listen on 0.0.0.0"},
+		{connecting, group, "Take the address from a variable, such as DATABASE_URL or REDIS_URL"},
 	} {
 		if len(finding.places) == 0 {
 			continue
@@ -125,6 +127,9 @@ func (f *Found) localNotes(c *connector) (notes []project.Note) {
 			more = append(more, p.String())
 		}
 		text := fmt.Sprintf("%s uses localhost, which is its own pod here. %s", c.Name, finding.advice)
+		if len(finding.apps) > 1 {
+			text = fmt.Sprintf("%s use localhost, which is their own pod here. %s", namesOf(finding.apps), finding.advice)
+		}
 		if len(more) > 0 {
 			text += ". See also " + strings.Join(more, ", ")
 		}
