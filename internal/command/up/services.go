@@ -81,9 +81,9 @@ func serviceOf(app project.App, spec v1alpha1.AppSpec) Service {
 	s.add("build secrets", slices.Sorted(maps.Keys(app.BuildSecrets))...)
 	s.add("user", c.User)
 	if app.Entrypoint != nil {
-		s.add("entrypoint", cmp.Or(strings.Join(spec.Command, " "), "none"))
+		s.add("entrypoint", cmp.Or(commandLine(spec.Command), "none"))
 	}
-	s.add("command", strings.Join(spec.Args, " "))
+	s.add("command", commandLine(spec.Args))
 	var ports []string
 	for _, p := range append([]project.Port{{Port: app.Port, HostPort: app.HostPort}}, c.Ports...) {
 		if p.HostPort != 0 {
@@ -104,4 +104,19 @@ func serviceOf(app project.App, spec v1alpha1.AppSpec) Service {
 	s.add("variables", slices.Sorted(maps.Keys(app.Env))...)
 	s.add("depends on", app.DependsOn...)
 	return s
+}
+
+// commandLine joins the words of a command. It quotes a word that a shell would split.
+func commandLine(words []string) string {
+	words = slices.Clone(words)
+	for i, word := range words {
+		switch {
+		case word != "" && !strings.ContainsAny(word, " \t\n'\"\\;&|<>"):
+		case strings.Contains(word, "'") && !strings.ContainsAny(word, "\"$`\\"):
+			words[i] = `"` + word + `"`
+		default:
+			words[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+		}
+	}
+	return strings.Join(words, " ")
 }
