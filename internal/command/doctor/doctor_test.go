@@ -79,6 +79,7 @@ func TestExaminer_ReadsTheLogOfAReadyApp(t *testing.T) {
 	require.True(t, got[0].Warnings)
 	require.Len(t, got[0].Findings, 1)
 	require.Equal(t, "the table users does not exist", got[0].Findings[0].Cause)
+	require.Empty(t, got[0].Findings[0].Topic, "no setting creates a table of SQLite")
 	require.Equal(t, "2026-01-01T12:00:00.5Z", got[0].Findings[0].Last.Format(time.RFC3339Nano))
 }
 

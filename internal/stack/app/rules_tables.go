@@ -14,9 +14,9 @@ var tableRules = []logRule{
 	{
 		patterns(
 			`relation \\?"(?P<table>[^"\\\n]+)\\?" does not exist`,                      // PostgreSQL
-			`Table '(?P<table>[^'\n]+)' doesn't exist`,                                  // MySQL
+			`Table '(?P<table>[^'\n]+)' (?P<other>doesn't) exist`,                       // MySQL
 			"The table `(?P<table>[^`\n]+)` does not exist in the current database",     // Prisma
-			`no such table: (?P<table>[\w."]+)`,                                         // SQLite
+			`(?P<other>no such table): (?P<table>[\w."]+)`,                              // SQLite
 			`missing table \[(?P<table>[^\]\n]+)\]`,                                     // Hibernate
 			`Could not find table '(?P<table>[^'\n]+)'`,                                 // ActiveRecord
 			`(?P<pending>Migrations are pending|You have \d+ unapplied migration\(s\))`, // ActiveRecord, Django
@@ -31,7 +31,7 @@ var tableRules = []logRule{
 				a.cause = "it has migrations that were not applied"
 			case historyTable.MatchString(facts["table"]):
 				return advice{} // the first migration creates it
-			case !s.SQL && s.Migration == "":
+			case !s.SQL && s.Migration == "" && facts["other"] == "": // initScripts are for PostgreSQL
 				a.topic, a.subject = TopicTable, facts["table"]
 			}
 			return a
