@@ -31,7 +31,8 @@ func (p *project) serve(t *testing.T, databasePort string) (stop func()) {
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	server := exec.Command("./server")
-	server.Dir, server.Env = p.folder, []string{"DATABASE_URL=postgres://shop:shop-secret@localhost:" + databasePort + "/shop"}
+	server.Dir = p.folder
+	server.Env = []string{"DATABASE_URL=postgres://shop:shop-secret@localhost:" + databasePort + "/shop"}
 	require.NoError(t, server.Start())
 	stop = sync.OnceFunc(func() { _, _ = server.Process.Kill(), server.Wait() })
 	t.Cleanup(stop)
@@ -80,5 +81,6 @@ func TestServerOnThisMachine_IsRecordedAndJudged(t *testing.T) {
 			stop()
 		}
 	}
-	require.NotEqual(t, result.Passed, p.drill(t, "--server", "3000", "--kind", "switchover").Verdict, "the server has ended")
+	verdict := p.drill(t, "--server", "3000", "--kind", "switchover").Verdict
+	require.NotEqual(t, result.Passed, verdict, "the server has ended")
 }

@@ -42,7 +42,8 @@ func (s servers) write(name, text string) {
 // name writes a Compose file with these keys for the two servers.
 func (s servers) name(postgres, redis string) {
 	s.t.Helper()
-	s.write("compose.yaml", fmt.Sprintf("services:\n  db: {%s, environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: a}}\n"+
+	s.write("compose.yaml", fmt.Sprintf("services:\n"+
+		"  db: {%s, environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: a}}\n"+
 		"  cache: {%s}\n", postgres, redis))
 }
 
@@ -108,7 +109,7 @@ var versions = []version{
 	{"18", "redis:8", "Redis 8.", false},
 }
 
-// throughVersions takes the same data through all versions, by the commands that pawskind advises, and calls do at each.
+// throughVersions takes the same data through all versions, with the advised commands, and calls do at each.
 func throughVersions(t *testing.T, do func(servers, version)) {
 	t.Helper()
 	s := newServers(t)
@@ -152,7 +153,8 @@ func TestOwnImages_RunAsOnAlpine(t *testing.T) {
 	in(t, apart, "own-servers")
 	s := newServers(t)
 	defer s.remove()
-	s.write("db.Dockerfile", "FROM "+built.Official(t, built.BusyBoxPostgres)+"\nCOPY seed.sql /docker-entrypoint-initdb.d/\n")
+	s.write("db.Dockerfile",
+		"FROM "+built.Official(t, built.BusyBoxPostgres)+"\nCOPY seed.sql /docker-entrypoint-initdb.d/\n")
 	s.write("seed.sql", "CREATE TABLE orders AS SELECT 1 AS n;\n")
 	s.name("build: {dockerfile: db.Dockerfile}, volumes: [/var/lib/postgresql/data]",
 		"image: "+built.Official(t, built.ValkeyWithModule)+", command: valkey-server")

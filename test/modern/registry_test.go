@@ -78,7 +78,8 @@ func fillRegistry(t *testing.T, b *images.Builder, folder string) (published str
 	require.NoError(t, store.AppendImage(read(nodeLikeKinds(t, b)), named(nodeImage)))
 
 	for name, official := range map[string]string{
-		"library/postgres:17": built.OfficialPostgres, extendedImage: built.ExtendedPostgres, moduleImage: built.ValkeyWithModule,
+		"library/postgres:17": built.OfficialPostgres, extendedImage: built.ExtendedPostgres,
+		moduleImage: built.ValkeyWithModule,
 	} {
 		require.NoError(t, store.AppendIndex(likeOfficial(read(built.Official(t, official))), named(name)))
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/paws360/pawskind/internal/stack/app"
 )
 
-// addCures gives the findings their settings for pawskind.yaml. It reads the project's sources only if one can have any.
+// addCures gives the findings their settings for pawskind.yaml. It reads the sources only if one can have any.
 func (x Examiner) addCures(ctx context.Context, specs []v1alpha1.AppSpec, list []Diagnosis) {
 	has := func(test func(app.Finding) bool) bool { return slices.ContainsFunc(Findings(list), test) }
 	if !has(func(f app.Finding) bool { return f.Topic != "" }) {

@@ -31,7 +31,8 @@ func Redis(ctx context.Context, w *workspace.Workspace, user up.User) error {
 		return nil
 	}
 	m := major{Workspace: w, user: user}
-	change := backup.Change{Name: snapshotName("redis", strconv.Itoa(saved.Facts.Major())), Next: render.Servers{Redis: &next}}
+	name := snapshotName("redis", strconv.Itoa(saved.Facts.Major()))
+	change := backup.Change{Name: name, Next: render.Servers{Redis: &next}}
 	keys := "and the same keys"
 	if !canRead(next.Facts, saved.Facts) {
 		keys = "and WITHOUT its keys: it cannot read those of " + saved.Facts.Name()

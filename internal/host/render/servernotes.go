@@ -113,7 +113,8 @@ func redisNote(db *project.Database, p ServerPlan) string {
 		return tooOldRedis(db, runs, asked)
 	case packaged && strings.Contains(db.Server.Release, ".") &&
 		images.RedisPackages(has.Product, db.Server.Release) != p.Packages:
-		return fmt.Sprintf("%s is %s, not %s: its data keeps its server. %s", db.Service, p.Title(), db.Server.Release, change)
+		return fmt.Sprintf("%s is %s, not %s: its data keeps its server. %s", db.Service, p.Title(),
+			db.Server.Release, change)
 	case packaged && (db.Server.Needs != "" || db.Server.Bundled):
 		return fmt.Sprintf("%s lacks %s: its data was created with pawskind's packages. %s", db.Service,
 			cmp.Or(db.Server.Needs, "the modules of "+db.Server.Source+", such as JSON and search"), change)

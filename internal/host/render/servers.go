@@ -198,8 +198,9 @@ func (s shape) servers() Servers {
 		return Servers{}
 	}
 	postgres := images.Packages{Product: serverimage.PostgreSQL, Version: s.Postgres}
+	facts := serverimage.Facts{Product: postgres.Product, Version: s.Postgres}
 	return Servers{
-		Postgres: &Server{Packages: postgres.Name(), Facts: serverimage.Facts{Product: postgres.Product, Version: s.Postgres}},
+		Postgres: &Server{Packages: postgres.Name(), Facts: facts},
 		Redis:    &Server{Packages: images.Redis, Facts: serverimage.Facts{Product: serverimage.Redis, Version: "8.0"}},
 	}
 }

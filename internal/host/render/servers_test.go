@@ -13,8 +13,8 @@ import (
 	"github.com/paws360/pawskind/internal/member/serverimage"
 )
 
-// withServers returns a project whose services db and cache have these keys, and a folder for its data. shape is that of
-// an earlier start.
+// withServers returns a project whose services db and cache have these keys, and a folder for its data. shape is that
+// of an earlier start.
 func withServers(t *testing.T, db, cache, shape string) (*project.Config, string) {
 	t.Helper()
 	root, data := t.TempDir(), t.TempDir()
@@ -134,9 +134,11 @@ func TestValidate_RefusesWhatTheAPIServerRefuses(t *testing.T) {
 	c, data := withServers(t, "image: postgres:16, command: -c shared_preload_libraries=pg_cron", "image: redis:7", "")
 	for want, spec := range map[string]map[string]any{
 		"": nil,
-		`spec.postgres.version: supported values: "14", "15", "16", "17", "18"`: {"postgres": map[string]any{"version": "13"}},
-		"spec.redis: sentinels must be odd":                                     {"redis": map[string]any{"sentinels": 4}},
-		"spec.postgres.aliases[1]: Duplicate value":                             {"postgres": map[string]any{"aliases": []any{"a", "a"}}},
+		`spec.postgres.version: supported values: "14", "15", "16", "17", "18"`: {
+			"postgres": map[string]any{"version": "13"},
+		},
+		"spec.redis: sentinels must be odd":         {"redis": map[string]any{"sentinels": 4}},
+		"spec.postgres.aliases[1]: Duplicate value": {"postgres": map[string]any{"aliases": []any{"a", "a"}}},
 		"and no paths": {"postgres": map[string]any{"parameters": map[string]any{Preload: "/tmp/a.so"}}},
 	} {
 		c.Spec = spec

@@ -43,7 +43,8 @@ func (p Project) port(a App, listens string) cure {
 func (p Project) pageThatCalls(port string) string {
 	address := regexp.MustCompile(`https?://localhost:` + port + `\b`)
 	for _, f := range p.Files {
-		if at := address.FindStringIndex(f.Text); at != nil && script.MatchString(f.Name) && !serverConfig.MatchString(f.Name) {
+		at := address.FindStringIndex(f.Text)
+		if at != nil && script.MatchString(f.Name) && !serverConfig.MatchString(f.Name) {
 			return f.place(at[0])
 		}
 	}

@@ -84,6 +84,6 @@ func (p Project) seedsOf(schema File) []File {
 			others = append(others, f)
 		}
 	}
-	all := append(first, others...)
+	all := slices.Concat(first, others)
 	return all[:min(len(all), maxSeeds)]
 }

@@ -98,7 +98,7 @@ func readerFor(name string, header *tar.Header) reader {
 	switch {
 	case name == "/etc/os-release" || name == "/usr/lib/os-release":
 		return readRelease
-	case name == "/var/lib/dpkg/status" || path.Dir(name) == "/var/lib/dpkg/status.d" || name == "/opt/pawskind/dpkg-status":
+	case name == "/var/lib/dpkg/status", path.Dir(name) == "/var/lib/dpkg/status.d", name == "/opt/pawskind/dpkg-status":
 		return readDebian
 	case path.Base(path.Dir(name)) == "conda-meta" && path.Ext(base) == ".json":
 		return readConda

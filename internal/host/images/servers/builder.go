@@ -105,7 +105,7 @@ func (b *Builder) Packages(ctx context.Context, plan render.ServerPlan, p images
 	return b.describe(ctx, plan, render.Server{Packages: p.Name()}, refs[p.Name()])
 }
 
-// describe adds an image with its facts to a server. It starts a container only for an image that the data has not seen.
+// describe adds an image with its facts to a server. It starts a container only for an image that is new to the data.
 func (b *Builder) describe(
 	ctx context.Context, plan render.ServerPlan, s render.Server, ref string,
 ) (render.Server, error) {

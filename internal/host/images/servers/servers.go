@@ -165,8 +165,8 @@ func needsImage(plan render.ServerPlan, failed error) error {
 
 // Unusable returns the error for a project's image that was not pulled, built or made highly available.
 func Unusable(plan render.ServerPlan, err error) error {
-	return problem.New(problem.ImageUnavailable, "%s of %s cannot be used: %s", plan.Asked.Source, plan.Service, reason(err)).
-		Do("Correct that, and run the command again. Nothing was changed")
+	return problem.New(problem.ImageUnavailable, "%s of %s cannot be used: %s", plan.Asked.Source, plan.Service,
+		reason(err)).Do("Correct that, and run the command again. Nothing was changed")
 }
 
 // Describe returns a server with what decides its sort order.

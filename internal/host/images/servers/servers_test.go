@@ -47,7 +47,9 @@ func (m *maker) Note(format string, args ...any) {
 func own(version, libc string) render.Server {
 	return render.Server{
 		Source: "postgres", Ref: version + libc,
-		Facts: serverimage.Facts{Product: serverimage.PostgreSQL, Version: version, Libc: libc, Libraries: []string{"pg_cron"}},
+		Facts: serverimage.Facts{
+			Product: serverimage.PostgreSQL, Version: version, Libc: libc, Libraries: []string{"pg_cron"},
+		},
 	}
 }
 
