@@ -52,23 +52,17 @@ func TestServicesWorkAsInCompose(t *testing.T) {
 // timeout.
 func TestMissingServers_RefuseEveryConnection(t *testing.T) {
 	in(t, adds)
-	const attempts = `
-import socket, sys
-for _ in range(30):
-    with socket.socket() as s:
-        s.settimeout(1)
-        try: s.connect((sys.argv[1], 5432))
-        except ConnectionRefusedError: print("refused")
-        except OSError as e: print(e)
-`
+	const attempts = `for _ in {1..30}; do
+timeout 1 bash -c ": </dev/tcp/$0/5432" 2>&1 | grep -om1 refused || echo "not at once"
+done`
 	kubectl(t, "-n", "paws360", "create", "service", "clusterip", "nobody", "--tcp=5432")
 	defer kubectl(t, "-n", "paws360", "delete", "service", "nobody")
 	refused := strings.TrimSpace(strings.Repeat("refused\n", 30))
 	eventually(t, longTimeout, "the Service without endpoints refuses", func() bool {
-		return inPod(t, "patroni-1", "python3", "-c", attempts, "nobody") == refused
+		return inPod(t, "patroni-1", "bash", "-c", attempts, "nobody") == refused
 	})
 	const deletedPod = "10.244.255.250"
-	require.Equal(t, refused, inPod(t, "patroni-1", "python3", "-c", attempts, deletedPod))
+	require.Equal(t, refused, inPod(t, "patroni-1", "bash", "-c", attempts, deletedPod))
 }
 
 // The operator has tested the enforcement and reports it.

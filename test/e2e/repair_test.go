@@ -113,7 +113,7 @@ func TestPostgresReplica_CopiesLeaderAfterDataLoss(t *testing.T) {
 
 // holdCopy stops pg_basebackup after its first file, and Patroni, which would otherwise clean up.
 const holdCopy = `until [ -e /data/pgdata*/backup_label ]; do sleep 0.01; done
-pkill -STOP pg_basebackup && pkill -STOP -f '[p]ython3 /usr/bin/patroni'`
+pkill -STOP pg_basebackup && pkill -STOP -x patroni`
 
 func TestPostgresReplica_RepeatsAnInterruptedCopy(t *testing.T) {
 	in(t, alone, "repairs")
@@ -158,7 +158,7 @@ func TestPostgres_OnlyMembersConfirmACommit(t *testing.T) {
 const copyLeader = `set -e
 leader=$(psql -AtU postgres -h /run/postgresql -c 'SHOW primary_conninfo')
 pg_basebackup -d "$leader" -D /data/copy -X stream -c fast
-pkill -STOP -f '[p]ython3 /usr/bin/patroni'
+pkill -STOP -x patroni
 pkill -KILL postgres
 rm -rf /data/pgdata || rm -rf /data/pgdata
 mv /data/copy /data/pgdata`
