@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
@@ -74,6 +75,15 @@ func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
 	run("up")
 	require.JSONEq(t, `[{"name": "leash"}]`, fetch(t, shopPort, "/"), "the scripts ran once")
 	require.Contains(t, run("doctor", "--fix").all(), "stays as it is")
+
+	// A health check that needs a program which the image lacks is turned off.
+	settings, err := os.ReadFile(filepath.Join(folder, "pawskind.yaml"))
+	require.NoError(t, err)
+	settings = bytes.Replace(settings, []byte("wget"), []byte("httpie"), 1)
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "pawskind.yaml"), settings, 0o644))
+	require.Contains(t, try("up").all(), "healthcheck: none")
+	run("doctor", "--fix")
+	run("up")
 
 	// A script that has failed is not forgotten.
 	seed := filepath.Join(folder, "db/seed.sql")

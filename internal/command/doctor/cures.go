@@ -26,7 +26,7 @@ func (x Examiner) addCures(ctx context.Context, specs []v1alpha1.AppSpec, list [
 		if i := slices.IndexFunc(list, func(d Diagnosis) bool { return d.Name == declared.Name }); i >= 0 {
 			d, spec := list[i], specs[i]
 			a.Findings, a.Listening, a.Built, a.Port = d.Findings, d.listening, d.built, int(spec.Port)
-			a.Page = d.page
+			a.Page, a.CannotCheck = d.page, d.cannotCheck
 			if check := app.Container(spec).HealthCheck; check != nil {
 				a.Check = check.Command
 			}

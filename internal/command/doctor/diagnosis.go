@@ -35,6 +35,8 @@ type Diagnosis struct {
 	built     bool
 	// page is one that works, if the app lacks that of its health check.
 	page string
+	// cannotCheck is set if it lacks the program of that check.
+	cannotCheck bool
 }
 
 // add adds what was found about a pod. logError is why its log cannot be read.
@@ -55,7 +57,7 @@ func (d *Diagnosis) add(spec v1alpha1.AppSpec, pod *corev1.Pod, s app.Symptoms, 
 			d.State = cmp.Or(waiting, "has not finished")
 		}
 	}
-	d.listening = s.Listening
+	d.listening, d.cannotCheck = s.Listening, s.CannotCheck()
 	d.built = !slices.ContainsFunc(s.Log, func(r logs.Record) bool { return compiles.MatchString(r.Message) })
 	d.Findings = app.Merge(d.Findings, app.Diagnose(spec, s))
 	d.Warnings = d.Ready && (len(d.Findings) > 0 || d.LogError != "")

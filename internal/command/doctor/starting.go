@@ -14,7 +14,7 @@ import (
 )
 
 // Hopeless explains why an app that runs cannot become ready, if that is certain: it listens elsewhere, or lacks the
-// page of its health check.
+// page or the program of its health check.
 func (x Examiner) Hopeless(ctx context.Context, pod *corev1.Pod) string {
 	name := pod.Labels[naming.LabelComponent]
 	i := slices.IndexFunc(x.env.Spec.Apps, func(s v1alpha1.AppSpec) bool { return s.Name == name })
@@ -27,7 +27,10 @@ func (x Examiner) Hopeless(ctx context.Context, pod *corev1.Pod) string {
 	if found := app.Diagnose(spec, s); len(found) > 0 {
 		return found[0].String()
 	}
-	if s.Check = x.client.CheckMessage(ctx, pod); s.Answers() && x.examine(ctx, spec).page != "" {
+	if s.Check = x.client.CheckMessage(ctx, pod); s.CannotCheck() {
+		return s.Check
+	}
+	if s.Answers() && x.examine(ctx, spec).page != "" {
 		return "it lacks the page of its health check"
 	}
 	return ""

@@ -44,6 +44,13 @@ var httpError = regexp.MustCompile(`(?i)\b(error:?|HTTP/[\d.]+) [45]\d\d\b`)
 // Answers reports whether the app answers its health check, with an error status.
 func (s Symptoms) Answers() bool { return httpError.MatchString(s.Check) }
 
+// noProgram matches what shells and the container runtime print for a program that does not exist.
+var noProgram = regexp.MustCompile(`: (command )?not found$|executable file not found`)
+
+// CannotCheck reports whether an app listens, and lacks the program of its health check. Before it listens, its command
+// may still install that.
+func (s Symptoms) CannotCheck() bool { return len(s.Listening) > 0 && noProgram.MatchString(s.Check) }
+
 // Host is a name that apps can connect to.
 type Host struct {
 	Name string

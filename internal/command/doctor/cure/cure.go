@@ -21,6 +21,8 @@ type App struct {
 	Check []string
 	// Page is a path that works. It is set only if the app lacks the page of its health check.
 	Page string
+	// CannotCheck is set if it lacks the program of its health check.
+	CannotCheck bool
 	// Built is set unless its log shows a server that compiles its pages.
 	Built bool
 }

@@ -82,6 +82,13 @@ func TestCheck_ReplacesOnlyThePage(t *testing.T) {
 	_, lines = cured(Project{Apps: []App{a}})
 	require.Contains(t, lines, "healthcheck: curl -f http://localhost:8080/up || exit 1\n")
 	require.Empty(t, CheckedPage([]string{"pg_isready"}))
+
+	seen := app.Symptoms{Check: "/bin/sh: 1: curl: not found"}
+	require.False(t, seen.CannotCheck(), "it may be installing curl")
+	seen.Listening = []int{8080}
+	a.CannotCheck = seen.CannotCheck()
+	_, lines = cured(Project{Apps: []App{a}})
+	require.Contains(t, lines, "healthcheck: none\n")
 }
 
 func TestAddress_NamesTheAppThatHasThePort(t *testing.T) {

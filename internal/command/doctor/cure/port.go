@@ -61,8 +61,11 @@ func CheckedPage(check []string) string {
 	return append(checkURL.FindStringSubmatch(commandLine(check)), "", "", "")[2]
 }
 
-// check cures a health check that asks for a page that the app does not have.
+// check cures a health check that needs a program or a page that the app does not have.
 func check(a App) cure {
+	if a.CannotCheck {
+		return cure{"install that program in its image, or go without the check", []app.Setting{set("none", "healthcheck")}}
+	}
 	command := commandLine(a.Check)
 	match := checkURL.FindStringSubmatch(command)
 	if match == nil || a.Page == "" {

@@ -90,7 +90,7 @@ var families = []family{
 		return debianWith("maven", "openjdk-"+javaOf(java)+"-jdk-headless", "maven", "git")
 	}},
 	{names: []string{"node"}, image: func(string) StandIn {
-		return debianWith("node", "nodejs", "node-corepack", "openssl", "curl")
+		return debianWith("node", "nodejs", "node-corepack", "openssl", "curl", "wget")
 	}},
 	{names: []string{"python"}, image: func(tag string) StandIn {
 		image := debianWith("python", "python3", "python3-pip", "python3-venv", "python3-dev", "build-essential", "libpq-dev")
@@ -121,7 +121,7 @@ var families = []family{
 		return debianWith("golang", "golang", "git")
 	}},
 	{names: []string{"debian", "ubuntu", "alpine", "buildpack-deps"}, image: func(string) StandIn {
-		return debianWith("debian", "curl")
+		return debianWith("debian", "curl", "wget")
 	}},
 	{names: []string{"nginx", "nginx-unprivileged"}, image: func(string) StandIn {
 		return StandIn{
