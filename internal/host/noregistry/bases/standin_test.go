@@ -14,8 +14,8 @@ func TestFind_ChoosesPackages(t *testing.T) {
 		"maven:3":                                "openjdk-21-jdk-headless maven git",
 		"docker.io/library/openjdk:25-slim":      "openjdk-25-jdk-headless",
 		"maven:3.9-eclipse-temurin-25":           "openjdk-25-jdk-headless maven git",
-		"node:22-alpine":                         "nodejs node-corepack openssl curl",
-		"localhost:5000/library/debian:bookworm": "curl",
+		"node:22-alpine":                         "nodejs node-corepack openssl curl wget",
+		"localhost:5000/library/debian:bookworm": "curl wget",
 		"ghcr.io/acme/base:1":                    "",
 		"php:8.3-apache":                         "",
 		"ruby:3.3-slim": "ruby ruby-dev bundler build-essential git pkg-config " +
