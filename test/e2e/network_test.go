@@ -53,7 +53,7 @@ func TestServicesWorkAsInCompose(t *testing.T) {
 func TestMissingServers_RefuseEveryConnection(t *testing.T) {
 	in(t, adds)
 	const attempts = `for _ in {1..30}; do
-timeout 1 bash -c ": </dev/tcp/$0/5432" 2>&1 | grep -om1 refused || echo "not at once"
+curl -vm 1 "http://$0:5432" 2>&1 | grep -om1 refused || echo "not at once"
 done`
 	kubectl(t, "-n", "paws360", "create", "service", "clusterip", "nobody", "--tcp=5432")
 	defer kubectl(t, "-n", "paws360", "delete", "service", "nobody")
