@@ -35,7 +35,7 @@ var (
 	anyURL = regexp.MustCompile(
 		`^((?:jdbc:|r2dbc:)?[a-z][\w+]*)://(?:(.*)@)?(\[[^\]]*\]|[^:/?]*)(?::([^/?]*))?(/[^?]*)?(?:\?(.*))?$`)
 	postgresScheme = regexp.MustCompile(`^(jdbc:|r2dbc:)?(postgres|postgresql|pgsql|postgis|ecto)(\+\w+)?$`)
-	// loginKey matches the keys of a connection string that say where to connect, as whom, and whether with TLS.
+	// loginKey matches the keys of a connection string for the server, the login and TLS.
 	loginKey = regexp.MustCompile(`(?i)^(host|hostaddr|server|data source|port|user|user ?id|user ?name|uid|` +
 		`password|pwd|database|dbname|db|ssl.*|channel_binding|trust ?server ?certificate)$`)
 	// usualServicePorts are the ports of URLs without one.
