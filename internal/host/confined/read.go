@@ -9,6 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Limits of a file that is read into memory.
@@ -44,6 +47,17 @@ func OpenOwn(path string) (*os.File, error) {
 
 // ReadFile is os.ReadFile for up to MaxFile bytes.
 func ReadFile(path string) ([]byte, error) { return read(Open, path, MaxFile) }
+
+// ReadText is ReadFile for a text, which it returns in UTF-8 without a byte-order mark. PowerShell writes UTF-16, as in
+// pip freeze > requirements.txt.
+func ReadText(path string) ([]byte, error) {
+	content, err := ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	content, _, err = transform.Bytes(unicode.BOMOverride(transform.Nop), content)
+	return content, err
+}
 
 // ReadData is os.ReadFile for up to MaxData bytes.
 func ReadData(path string) ([]byte, error) { return read(Open, path, MaxData) }

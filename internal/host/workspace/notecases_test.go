@@ -237,6 +237,10 @@ var databaseNotes = []noteCase{
 	{note: "db is highly available without the key ulimits", compose: postgresWith("ulimits: {nofile: 9}")},
 	{note: "without the variables OWN", compose: redisWith("environment: {OWN: a}"), advice: ownImage},
 	{note: "without the files at /own", compose: redisWith("volumes: ['./own:/own']"), advice: ownImage},
+	{
+		note: "without the files at /var/lib/postgresql/db.dump", files: map[string]string{"db.dump": "PGDMP\x00"},
+		compose: postgresWith("volumes: ['./db.dump:/var/lib/postgresql/db.dump']"), advice: ownImage,
+	},
 	{note: "without the rules of hba_file", compose: postgresWith("command: -c hba_file=/hba.conf"), advice: ownImage},
 	{
 		note: "these programs of its entrypoint: echo", advice: ownImage,

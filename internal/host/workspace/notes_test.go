@@ -180,6 +180,7 @@ func TestRead_HasNoNoteThatIsFalse(t *testing.T) {
 			compose:  `db: {image: "postgres:17", command: -N 5 -c logging_collector=on, environment: {LANG: de_DE.utf8}}`,
 			settings: `spec: {postgres: {locale: C.UTF-8, parameters: {max_connections: "50", logging_collector: "on"}}}`,
 		},
+		"links":        {compose: "web: {image: web, links: [\"mail:smtp\"]}\n  mail: {image: mail}"},
 		"all profiles": {compose: "web: {image: web, profiles: [a]}", settings: `composeProfiles: ["*"]`},
 	} {
 		require.Empty(t, c.read(t, advice{settings: c.settings}), name)
@@ -202,6 +203,13 @@ func TestRead_HasOneNoteForEachProfile(t *testing.T) {
 	})
 	t.Setenv("COMPOSE_PROFILES", "tools")
 	require.Contains(t, noteTexts(readProject(t, root, nil))[0], "COMPOSE_PROFILES=tools,packed in the shell")
+}
+
+func TestRead_ReplacesAProfileWithTheSameHost(t *testing.T) {
+	c := noteCase{compose: `cpu: {image: a, profiles: [cpu], networks: {default: {aliases: [video]}}}
+  gpu: {image: a, profiles: [gpu], networks: {default: {aliases: [video]}}}`}
+	require.Equal(t, []string{"The profile gpu (gpu) is not active. To run it: composeProfiles: [gpu] in pawskind.yaml"},
+		c.read(t, advice{settings: "composeProfiles: [cpu]"}))
 }
 
 func TestRead_RequiresAPasswordIfItsFileCannotBeRead(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +16,9 @@ import (
 	"github.com/paws360/pawskind/internal/host/project/detect"
 	"github.com/paws360/pawskind/internal/problem"
 )
+
+// forTests matches the names of Compose files whose services run tests and end.
+var forTests = regexp.MustCompile(`(?i)\b(ci|tests?|e2e)\b`)
 
 // otherFiles returns the notes about Compose files that are not used: one for whole stacks, which can only replace the
 // files in use, and one for those that can be merged.
@@ -36,7 +40,13 @@ func otherFiles(folder string, found detect.Found, stack project.Stack) (notes [
 	}
 	if len(alternatives) > 0 {
 		advice := "set compose in " + project.File
-		if i := slices.IndexFunc(alternatives, func(file string) bool { return found.KeepsApp(file, stack) }); i >= 0 {
+		fits := func(file string) bool { return found.KeepsApp(file, stack) && !forTests.MatchString(file) }
+		best := func(file string) bool { return fits(file) && strings.Contains(file, "postgres") }
+		i := slices.IndexFunc(alternatives, best)
+		if i < 0 {
+			i = slices.IndexFunc(alternatives, fits)
+		}
+		if i >= 0 {
 			advice = fmt.Sprintf("set in %s: compose: %s", project.File, alternatives[i])
 		}
 		notes = append(notes, project.Note{Text: fmt.Sprintf(

@@ -237,6 +237,39 @@ var advices = map[string]struct {
 		`not used: (\S+)\. To use one instead, set compose in`,
 		func(u *user, advice []string) { setCompose(u, []string{"", "compose: " + advice[1]}) }, "shop",
 	},
+	"whole stacks with different databases": {
+		files{
+			"compose.yaml": databases + "  web: {build: .}\n", "Dockerfile": image,
+			"compose.mariadb.yaml":  databases + "  other: {build: .}\n",
+			"compose.postgres.yaml": databases + "  live: {build: .}\n",
+		},
+		`To use one instead, set in pawskind.yaml: (.*)`, setCompose, "live",
+	},
+	"a Dockerfile that copies what Next.js does not build": {
+		files{
+			"package.json": `{"scripts": {"build": "next build", "start": "next start"}, "dependencies": {"next": "15"}}`,
+			"Dockerfile":   "FROM node\nCOPY . .\nFROM node\nCOPY --from=0 /.next/standalone .\nCMD node server.js\n",
+		},
+		`It is not used, .* set (output: '\w+') in (next.config)`,
+		func(u *user, advice []string) { u.write(advice[2]+".js", "module.exports = {"+advice[1]+"}") }, "shop",
+	},
+	"a secret of the build": {
+		files{"package.json": node, "Dockerfile": image + "RUN --mount=type=secret,id=token true\n"},
+		`is built without the secrets (\w+)\. .* with build.secrets`,
+		func(u *user, advice []string) {
+			u.write("compose.yaml", databases+"  shop: {build: {context: ., secrets: ["+advice[1]+"]}}\n"+
+				"secrets: {"+advice[1]+": {environment: HOME}}\n")
+		}, "shop",
+	},
+	"an image of Rails that expects HTTPS": {
+		files{
+			"Gemfile": "gem 'rails'", "config/application.rb": "",
+			"config/environments/production.rb": "config.force_ssl = true",
+
+			"Dockerfile": "FROM ruby\nENV RAILS_ENV=production\nCOPY . .\nCMD rails s\n",
+		},
+		`^(\S+):1: shop expects HTTPS`, func(u *user, advice []string) { u.replace(advice[1], "true", "false") }, "shop",
+	},
 	"a worker that connects to localhost": {
 		files{"package.json": node, "queue.js": "connect('redis://localhost')", "Procfile": "jobs: node j\n"},
 		`shop and jobs use localhost, .* such as (\w+)`,
@@ -274,4 +307,24 @@ func TestFind_RefusesToAddAnUnknownApp(t *testing.T) {
 	u := &user{T: t, root: filepath.Join(t.TempDir(), "shop")}
 	u.write("package.json", node)
 	require.Equal(t, "refused: The sources have: shop", u.init("other"))
+}
+
+func TestFind_GivesNoAdviceThatMisleads(t *testing.T) {
+	const web = "  web: {build: app}\n"
+	u := &user{T: t, root: t.TempDir()}
+	u.write("app/Dockerfile", image)
+	u.write("nginx/Dockerfile", "FROM nginx\nEXPOSE 80\n")
+	u.write("docker/compose.yaml", "services:\n  web: {build: ../app, command: '${TAG}'}\n"+
+		"  db: {image: 'postgres:17', environment: {POSTGRES_PASSWORD: a, POSTGRES_SSL_MODE: disable}}\n")
+	notes := u.init()
+	require.Contains(t, notes, "Set it in docker/.env")
+	require.NotContains(t, notes, "POSTGRES_SSL_MODE", "the official image does not read it, either")
+	require.Contains(t, notes, "--add nginx")
+
+	require.NoError(t, errors.Join(os.RemoveAll(u.root+"/docker"), os.Remove(filepath.Join(u.root, project.File))))
+	u.write("compose.yaml", databases+web)
+	u.write("compose.test.yaml", databases+web+"  nginx: {build: nginx}\n")
+	notes = u.init()
+	require.Contains(t, notes, "compose.test.yaml. To use one instead, set compose in")
+	require.NotContains(t, notes, "--add", "it needs the settings of the other file")
 }

@@ -100,6 +100,10 @@ func TestRead_NamesWhatIsMissing(t *testing.T) {
 			want:   []string{"compose.yaml:5: these variables need a value: KEY, TOKEN"},
 			remedy: "Copy .env.example to .env and fill in its values",
 		},
+		"variables of another file": {
+			files:  map[string]string{"compose.yaml": `services: {a: {image: "${KEY:?use --env-file shop.env}"}}`},
+			remedy: "Add the lines of shop.env to .env",
+		},
 		"env_file": {
 			files:  map[string]string{"compose.yaml": "services:\n  a:\n    image: a\n    env_file: app.env\n"},
 			want:   []string{"app.env not found"},

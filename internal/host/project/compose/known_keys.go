@@ -71,7 +71,7 @@ func (r *reader) holdsAnyway(s types.ServiceConfig, key string, parent any) bool
 	switch p := parent.(type) {
 	case types.ServiceDependency: // a replaced database stays reachable while it is updated
 		return !slices.ContainsFunc(sortedKeys(s.DependsOn), func(name string) bool {
-			return s.DependsOn[name].Restart && r.roles[name] == ""
+			return s.DependsOn[name].Restart && r.roles[name] == "" && !isImplied(s, name)
 		})
 	case types.ServiceSecretConfig: // a file keeps its owner and mode with Docker Compose, too
 		return r.project.Secrets[p.Source].File != ""
@@ -92,6 +92,13 @@ func (r *reader) holdsAnyway(s types.ServiceConfig, key string, parent any) bool
 			r.builderOf(s) != nil && (s.PullPolicy == types.PullPolicyBuild || s.PullPolicy == types.PullPolicyNever)
 	}
 	return false
+}
+
+// isImplied reports whether links or a shared namespace make a service depend on another one. compose-go sets restart
+// for these, which the user has not written.
+func isImplied(s types.ServiceConfig, other string) bool {
+	return slices.Contains([]string{s.NetworkMode, s.Ipc, s.Pid, s.Uts, s.Cgroup}, types.ServicePrefix+other) ||
+		slices.ContainsFunc(s.Links, func(link string) bool { return link == other || strings.HasPrefix(link, other+":") })
 }
 
 // noteUnusedKeys notes the keys of apps that have no effect here, each once with all its services.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/consts"
+	"github.com/compose-spec/compose-go/v2/types"
 )
 
 // noteProfiles notes each profile whose services are not active, and returns these profiles.
@@ -32,7 +33,9 @@ func (r *reader) noteProfiles() (inactive []string) {
 
 // withNeededProfiles returns the active profiles with another one, and with those of the services that it depends on.
 func (r *reader) withNeededProfiles(profile string) []string {
-	all := appendNew(slices.DeleteFunc(slices.Clone(r.project.Profiles), r.isUnknownProfile), profile)
+	all := appendNew(slices.DeleteFunc(slices.Clone(r.project.Profiles), func(active string) bool {
+		return r.isUnknownProfile(active) || r.areAlternatives(active, profile)
+	}), profile)
 	disabled := r.project.DisabledServices
 	for i := 0; i < len(all); i++ {
 		for _, name := range sortedKeys(disabled) {
@@ -48,6 +51,29 @@ func (r *reader) withNeededProfiles(profile string) []string {
 		}
 	}
 	return all
+}
+
+// areAlternatives reports whether services of an active and an inactive profile have the same host name.
+func (r *reader) areAlternatives(active, inactive string) bool {
+	hostsOf := func(services types.Services, profile string) (hosts []string) {
+		for _, s := range services {
+			r.budget.Steps(1)
+			if !slices.Contains(s.Profiles, profile) {
+				continue
+			}
+			hosts = append(hosts, s.ContainerName)
+			for _, network := range s.Networks {
+				if network != nil {
+					hosts = append(hosts, network.Aliases...)
+				}
+			}
+		}
+		return hosts
+	}
+	taken := hostsOf(r.project.Services, active)
+	return slices.ContainsFunc(hostsOf(r.project.DisabledServices, inactive), func(host string) bool {
+		return host != "" && slices.Contains(taken, host)
+	})
 }
 
 // isUnknownProfile reports whether no service has a profile. A star stands for all.

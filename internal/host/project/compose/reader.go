@@ -75,7 +75,8 @@ func (r *reader) stack() project.Stack {
 	var s project.Stack
 	r.assignHostPorts(r.names())
 	for _, v := range r.lines.unset(r.project.Environment, r.project.DisabledServiceNames()) {
-		r.note(v.place, "%s has no value. Set it in .env or in the shell", v.name)
+		r.note(v.place, "%s has no value. Set it in %s or in the shell", v.name,
+			r.relative(filepath.Join(r.project.WorkingDir, ".env")))
 	}
 	s.Profiles = r.noteProfiles()
 	for _, name := range slices.Sorted(maps.Keys(r.project.Jobs)) {

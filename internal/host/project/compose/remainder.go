@@ -1,6 +1,7 @@
 package compose
 
 import (
+	"os"
 	"path"
 	"regexp"
 	"slices"
@@ -223,6 +224,7 @@ func (r *reader) remainingVariables(m *member, used string) (names []string) {
 		shared := len(m.EnvFiles) > 0 && r.lines.find(m.Name, "environment", name) == r.lines.service(m.Name)
 		switch {
 		case strings.HasPrefix(name, "REDIS_PASSWORD") && !bitnami: // the official image does not read it, either
+		case strings.HasPrefix(name, "POSTGRES_") && m.isOfficial() && m.dockerfile == "": // it reads no further ones
 		case translatedVariable.MatchString(name), ownVariable.MatchString(name), strings.Contains(used, name):
 		case bitnami && bitnamiParameters[name] != "", shared && !serverVariable.MatchString(name):
 		default:
@@ -232,12 +234,23 @@ func (r *reader) remainingVariables(m *member, used string) (names []string) {
 	return names
 }
 
+// isOfficial reports whether a server starts with the entrypoint of an official image.
+func (m *member) isOfficial() bool {
+	return slices.Contains([]string{postgres, redis, "valkey", "postgis", "pgvector"}, imageName(m.base)) &&
+		knownImage(m.base) && !strings.Contains(m.base, "bitnami")
+}
+
+func isFile(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.Mode().IsRegular()
+}
+
 func (r *reader) remainingMounts(m *member, used string) (targets []string) {
 	var all []string
 	for _, v := range m.Volumes {
 		own := ownFolder.MatchString(v.Target) || r.holdsData(m, v.Target)
 		switch {
-		case v.Type == types.VolumeTypeBind && (!own || smallFile(v.Source) != ""):
+		case v.Type == types.VolumeTypeBind && (!own || isFile(v.Source)):
 			all = append(all, v.Target)
 		case v.Type != types.VolumeTypeBind && v.Source != "" && !own && !socketFolder.MatchString(v.Target):
 			targets = append(targets, v.Target) // its content is unknown, also in the folder of the init scripts
@@ -250,10 +263,8 @@ func (r *reader) remainingMounts(m *member, used string) (targets []string) {
 		all = append(all, secretTarget(secret))
 	}
 	// The official images read a settings file only if their command names it, or if it is among the data.
-	official := slices.Contains([]string{postgres, redis, "valkey", "postgis", "pgvector"}, imageName(m.base)) &&
-		knownImage(m.base) && !strings.Contains(m.base, "bitnami")
 	return append(targets, slices.DeleteFunc(all, func(target string) bool {
-		unread := official && path.Ext(target) == ".conf" && (m.kind == redis || !ownFolder.MatchString(target))
+		unread := m.isOfficial() && path.Ext(target) == ".conf" && (m.kind == redis || !ownFolder.MatchString(target))
 		return inInitFolder(target) || strings.Contains(used, path.Clean(target)) || unread
 	})...)
 }

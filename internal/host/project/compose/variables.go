@@ -22,12 +22,15 @@ type variable struct {
 	name     string
 	required bool
 	place    place
+	// envFile is the file that its error message tells the user to pass with --env-file, or "".
+	envFile string
 }
 
 // checkRequired returns an error that names all variables of the form ${NAME:?message} without a value.
 func (l lines) checkRequired(env types.Mapping) error {
 	var names []string
 	var first place
+	remedy := createRemedy(filepath.Join(l.folder, ".env"))
 	for _, v := range l.unset(env, nil) {
 		if !v.required {
 			continue
@@ -35,14 +38,16 @@ func (l lines) checkRequired(env types.Mapping) error {
 		if len(names) == 0 {
 			first = v.place
 		}
+		if v.envFile != "" {
+			remedy = fmt.Sprintf("Add the lines of %s to .env beside %s", v.envFile, v.place.file)
+		}
 		names = append(names, v.name)
 	}
 	if len(names) == 0 {
 		return nil
 	}
 	return problem.New(problem.ComposeInvalid, "%s:%d: these variables need a value: %s",
-		first.file, first.line, strings.Join(names, ", ")).
-		Do("%s", createRemedy(filepath.Join(l.folder, ".env")))
+		first.file, first.line, strings.Join(names, ", ")).Do("%s", remedy)
 }
 
 // unset returns the variables without value and default. Those of the services in skip do not count.
@@ -88,6 +93,8 @@ func (l lines) withUnset(err error, env types.Mapping) error {
 // withDefault matches a variable with a default, which can be empty, or with an alternative.
 var withDefault = regexp.MustCompile(`\$\{([A-Za-z_][A-Za-z0-9_]*):?[-+]`)
 
+var envFileOption = regexp.MustCompile(`--env-file[ =]([\w./-]*\w)`)
+
 // variablesOf returns the variables of a value that have no default.
 func variablesOf(text string) []variable {
 	if !strings.Contains(text, "$") {
@@ -98,10 +105,11 @@ func variablesOf(text string) []variable {
 		optional = append(optional, match[1])
 	}
 	var list []variable
+	envFile := lastMatch(envFileOption, text)
 	all := template.ExtractVariables(map[string]any{"": text}, nil)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		if !slices.Contains(optional, name) {
-			list = append(list, variable{name: name, required: all[name].Required})
+			list = append(list, variable{name: name, required: all[name].Required, envFile: envFile})
 		}
 	}
 	return list

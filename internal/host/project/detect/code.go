@@ -21,6 +21,8 @@ type code struct {
 	local []localLine
 	// connections are the names of the connection strings that .NET asks for.
 	connections []use
+	// ignoresEnv are the places at which .NET builds settings that no variable overrides.
+	ignoresEnv []place
 	// loadsEnv is set if a library reads .env.
 	loadsEnv bool
 	// strictLoads are the calls that fail without .env.
@@ -50,7 +52,7 @@ var (
 	notServed = regexp.MustCompile(`[._-](test|spec|stories|d)\.\w+$|(^|/)(test_|conftest)|^[^/]*\.config\.\w+$|` +
 		`(^|/)(scripts?|tasks|seeds?|seeders|migrations|alembic)/|(^|/)seeds?\.\w+$|^(config|[\w/]*settings)/(.*/)?` +
 		`(test|testing|staging|deploy)\.\w+$|environments/development\.rb$|^[^/]*\.ya?ml$|` +
-		`/database\.\w+\.yml$|/packages/debug\.yaml$`)
+		`/database\.\w+\.yml$|/packages/debug\.yaml$|(^|/)build\.rs$`)
 	word      = regexp.MustCompile(`\b[A-Z][A-Z0-9_]{2,}\b`)
 	envLoader = regexp.MustCompile(`(?i:dotenv)|env_file|--env-file|loadEnvFile|@nestjs/config|spf13/viper|read_env\(|` +
 		`from decouple|cleanenv\.ReadConfig`)
@@ -86,13 +88,36 @@ func (t *tree) readCode(kind string, folders []string) *code {
 		start := parsePackage(t.read(path.Join(folder, "package.json"))).start()
 		manifests := start + t.read(path.Join(folder, "composer.json"))
 		c.loadsEnv = c.loadsEnv || t.has(folder, "artisan") || envLoader.MatchString(manifests)
-		for _, file := range t.sourceFiles(folder, extensions[kind]...) {
-			if content := t.read(file); len(content) <= maxSize {
-				c.addFile(file, served(file, content), index)
+		files := t.sourceFiles(folder, t.extensionsOf(kind, folder)...)
+		for i := 0; i < len(files); i++ {
+			content := t.read(files[i])
+			if len(content) > maxSize {
+				continue
+			}
+			c.addFile(files[i], served(files[i], content), index)
+			for _, match := range includesAll.FindAllStringSubmatch(content, -1) {
+				if other := path.Join(path.Dir(files[i]), match[1]+".py"); notServed.MatchString(other) &&
+					!slices.Contains(files, other) {
+					files = append(files, other)
+				}
 			}
 		}
 	}
 	return c
+}
+
+// includesAll matches the line with which settings in Python take over those of another environment.
+var includesAll = regexp.MustCompile(`(?m)^from \.(\w+) import \*`)
+
+// extensionsOf returns those of the files with the code of an application.
+func (t *tree) extensionsOf(kind, folder string) []string {
+	switch {
+	case kind == "" && t.has(folder, "Cargo.toml"):
+		return []string{".rs"}
+	case kind == "" && t.has(folder, "mix.exs"):
+		return []string{".ex", ".exs"}
+	}
+	return extensions[kind]
 }
 
 // addFile adds what a file says. index has the position of each variable among the uses.
@@ -126,6 +151,9 @@ func (c *code) addFile(file, content string, index map[string]int) {
 	if path.Ext(file) != ".cs" {
 		return
 	}
+	if at := strings.Index(content, "new ConfigurationBuilder("); at >= 0 && !ownConfiguration.MatchString(content) {
+		c.ignoresEnv = append(c.ignoresEnv, place{file, lineAt(content, at)})
+	}
 	for _, match := range connectionRead.FindAllStringSubmatchIndex(content, -1) {
 		c.connections = append(c.connections, use{
 			name: connectionPrefix + firstGroup(content, match), place: place{file, lineAt(content, match[0])}, required: true,
@@ -133,11 +161,19 @@ func (c *code) addFile(file, content string, index map[string]int) {
 	}
 }
 
-var commentLine = regexp.MustCompile(`^\s*(//|#($|[^\[])|/\*|\*($|[\s/]))`)
+var (
+	commentLine = regexp.MustCompile(`^\s*(//|#($|[^\[])|/\*|\*($|[\s/]))`)
+	elixirDoc   = regexp.MustCompile(`(?s)@(module)?doc\s+(~[sS])?""".*?"""`)
+)
 
 // served empties the lines of a file that a server does not run: comments, and Rails' sections for development and
 // tests.
 func served(file, content string) string {
+	if language(file) == ".exs" {
+		content = elixirDoc.ReplaceAllStringFunc(content, func(doc string) string {
+			return strings.Repeat("\n", strings.Count(doc, "\n"))
+		})
+	}
 	lines, hasSections, skips := strings.Split(content, "\n"), path.Ext(file) == ".yml", false
 	for i, line := range lines {
 		trimmed := strings.TrimLeft(line, " \t")

@@ -54,6 +54,10 @@ func (f Found) Compare(file string, stack project.Stack) Comparison {
 		case f.isChosen(s):
 			missing = append(missing, s)
 		case slices.ContainsFunc(inactive, runs) && (s.Path != f.tree.root || len(own) > 0): // its service has a note
+		case f.isOneOfSeveral(s, inactive):
+		case len(own) > 0 && slices.ContainsFunc(f.Compose, func(other string) bool { // that file has a note, or it runs
+			return slices.ContainsFunc(f.inactiveServices(other, project.Stack{}), runs)
+		}):
 		case len(own)+len(published) > 0:
 			others = append(others, s.Name)
 		default:

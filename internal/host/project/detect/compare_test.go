@@ -81,6 +81,9 @@ func TestCompare_AddsOrNamesEachServer(t *testing.T) {
 		"an unknown tool":                {service: image(project.App{})},
 		"a tool behind another one":      {service: image(project.App{DependsOn: []string{"search"}})},
 		"a tool that mounts the project": {service: image(project.App{Image: "adminer", Container: mount})},
+		"a tool for the database": {
+			service: image(project.App{Image: "shyim/adminerevo", DependsOn: []string{"postgres"}}),
+		},
 		"a tool that is built": {
 			service: project.App{Name: "login", Kind: project.KindDockerfile, Path: filepath.Join(root, "login")},
 		},
@@ -106,6 +109,29 @@ func TestCompare_AddsOrNamesEachServer(t *testing.T) {
 		require.Len(t, c.Notes, 1, name)
 		require.Contains(t, c.Notes[0].Text, test.note, name)
 	}
+}
+
+func TestCompare_AddsNoLastStageOfADockerfileWithSeveralPrograms(t *testing.T) {
+	found, _ := find(t, files{
+		"Dockerfile": "FROM a AS web\nCOPY . .\nCMD web\nFROM a AS admin\nCMD admin\n", "src/a": "",
+		"compose.yaml": `services: {web: {build: {context: ., target: web}, profiles: [web]},
+  cli: {build: {context: ., target: admin}, profiles: [manual]}}`,
+	})
+	c := found.Compare("compose.yaml", project.Stack{})
+	require.Empty(t, c.Missing)
+	require.True(t, c.NoApp)
+}
+
+func TestCompare_KnowsTheSourcesOfAnImageFromAnotherComposeFile(t *testing.T) {
+	found, root := find(t, files{
+		"api/package.json": server, "tiles/Dockerfile": "FROM nginx\nEXPOSE 80\n",
+		"compose.yaml":     "services: {api: {build: api}, maps: {image: shop/cache}}",
+		"compose.dev.yaml": "services: {maps: {build: tiles}}",
+	})
+	require.Empty(t, found.Compare("compose.yaml", project.Stack{Apps: []project.App{
+		{Name: "api", Kind: project.KindDockerfile, Path: filepath.Join(root, "api")},
+		{Name: "maps", Kind: project.KindImage, Image: "shop/cache"},
+	}, Postgres: &project.Database{}}).Notes)
 }
 
 func TestCompare_FindsDockerfilesThatHaveMoved(t *testing.T) {

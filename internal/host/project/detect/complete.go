@@ -50,7 +50,8 @@ func (f *Found) complete(found []Service, stack project.Stack) (services []Servi
 			}
 		}
 		more = slices.DeleteFunc(more, func(n project.Note) bool { return slices.Contains(notes, n) })
-		notes = slices.Concat(notes, f.variableNotes(c, group), f.dotEnvNotes(c, group), f.localNotes(c, group), more)
+		notes = slices.Concat(notes, f.variableNotes(c, group), f.dotEnvNotes(c, group), f.localNotes(c, group),
+			configurationNotes(c), f.imageNotes(c), more)
 		all = append(all, group...)
 	}
 	return all, notes
@@ -167,7 +168,7 @@ func publish(services []Service, taken []int) {
 		}
 		taken = append(taken, s.HostPort)
 		for name, value := range s.Env {
-			if ownAddress.MatchString(name) {
+			if ownAddress.MatchString(name) || isOwnSite(name, value, s.Port) {
 				s.Env[name] = origin.ReplaceAllString(value, fmt.Sprintf("http://localhost:%d", s.HostPort))
 			}
 		}

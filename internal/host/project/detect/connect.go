@@ -21,7 +21,7 @@ var given = map[string]*regexp.Regexp{
 // provided are variables that the platform or the framework sets, or that only tests read.
 var provided = regexp.MustCompile(`^(NODE_.*|(RAILS|RACK)_ENV|(SERVER_)?PORT|HOST|HOSTNAME|HOME|PATH|PWD|USER|CI|TZ|` +
 	`LANG|ANALYZE|NEXT_(RUNTIME|PHASE|TELEMETRY.*)|(NEXT_PUBLIC_)?VERCEL.*|GITHUB_(ACTIONS|REF|SHA|RUN.*)|` +
-	`npm_.*|JAVA_.*|COMPOSE_.*)$|(^|_)(TEST|SHADOW)(_|$)`)
+	`npm_.*|JAVA_.*|COMPOSE_.*)$|(^|_)(TEST|E2E|SHADOW)(_|$)`)
 
 // postgresVariable and postgresURL match other names that applications use for the same values.
 var (
@@ -71,8 +71,10 @@ var (
 	// unfilled matches the values in an example that the developer has to replace.
 	unfilled = regexp.MustCompile(`(?i)\byour[_ -]|[_ -]here$|xxx|^(get|generate|insert|replace)[_ -]|^<.*>$|^todo$`)
 	// listenVariable and portVariable match variables that say where the application itself listens.
-	listenVariable = regexp.MustCompile(`^(HOST|(BIND|LISTEN|SERVER|HTTP)_(HOST|ADDR|ADDRESS))$`)
+	listenVariable = regexp.MustCompile(`^(HOST|ADDR|(BIND|LISTEN|SERVER|HTTP)_(HOST|ADDR|ADDRESS))$`)
 	portVariable   = regexp.MustCompile(`^((APP|API|HTTP|WEB|LISTEN|SERVER)_)?PORT$`)
+	// anyHostVariable matches the names for an address such as :8080.
+	anyHostVariable = regexp.MustCompile(`^((APP|API|HTTP|WEB|LISTEN|BIND|SERVER)_)?(ADDR|ADDRESS|PORT|LISTEN|BIND)$`)
 	// listenHostVariable matches further names for that address. They count only if the value is a host without a port.
 	listenHostVariable = regexp.MustCompile(`^(BIND|LISTEN|HTTP)(_(URL|IP|INTERFACE))?$`)
 	// onlyLoopback matches a value that is only a loopback host.
@@ -150,6 +152,7 @@ func (c *connector) set(name string) {
 	case v.text != "" && !v.private:
 		c.Env[name], c.Origins["env"] = v.text, "some are examples from "+v.place.File
 	case slices.ContainsFunc(c.stranded, func(other use) bool { return other.name == name }):
+	case c.recipe != nil && c.recipe.sets(name):
 	case u.required && !v.loaded && name != "DEBUG", u.name != "" && c.isForService(name):
 		c.missing = append(c.missing, u)
 	}
@@ -183,6 +186,13 @@ func (c *connector) setListener(name string) bool {
 		return false
 	}
 	host, port, hasPort := strings.Cut(v.text, ":")
+	if host == "" && number(port) > 0 && anyHostVariable.MatchString(name) {
+		c.adoptPort(port, v.place)
+		if c.Env[name] = ":$(PORT)"; name == "PORT" {
+			c.Env[name] = fmt.Sprint(":", c.Port)
+		}
+		return true
+	}
 	listens := listenVariable.MatchString(name) || !hasPort && listenHostVariable.MatchString(name)
 	if listens && localHost.MatchString(host) {
 		if c.Env[name] = "0.0.0.0"; hasPort && number(port) > 0 {
@@ -194,13 +204,18 @@ func (c *connector) setListener(name string) bool {
 	if !portVariable.MatchString(name) || number(v.text) == 0 || name != "PORT" && c.isRead("PORT") {
 		return false
 	}
-	if c.Origins["port"] == "" {
-		c.Port, c.Origins["port"] = number(v.text), v.place.String()
-	}
+	c.adoptPort(v.text, v.place)
 	if !provided.MatchString(name) {
 		c.Env[name] = "$(PORT)"
 	}
 	return true
+}
+
+// adoptPort replaces a port that is only a guess.
+func (c *connector) adoptPort(port string, at place) {
+	if c.Origins["port"] == "" {
+		c.Port, c.Origins["port"] = number(port), at.String()
+	}
 }
 
 // setConnectionString sets a connection string of .NET that no file has, such as one of the user's secrets.

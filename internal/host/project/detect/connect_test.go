@@ -117,6 +117,32 @@ func TestCompare_GivesAppsTheirSettings(t *testing.T) {
 				".env.example": "HTTP_URL=127.0.0.1\nCOOKIE_DOMAIN=localhost\n",
 			}, files{"HTTP_URL": "0.0.0.0", "COOKIE_DOMAIN": "localhost"},
 		},
+		"an address to listen on without a host": {
+			goApp, files{"a.go": `os.Getenv("ADDR"); os.Getenv("PORT")`, ".env.example": "ADDR=:9000\nPORT=:9000\n"},
+			files{"ADDR": ":$(PORT)", "PORT": ":9000"},
+		},
+		"the profile of dotnet run": {
+			files{"Api.csproj": webSDK}, files{"Properties/launchSettings.json": `{"ASPNETCORE_ENVIRONMENT": "Development"}`},
+			files{"ASPNETCORE_ENVIRONMENT": "Development"},
+		},
+		"the settings of manage.py, with those that they include": {
+			files{"requirements.txt": "", "manage.py": `import django; f("DJANGO_SETTINGS_MODULE", "shop.settings.dev")`},
+			files{
+				"shop/wsgi.py":          `f("DJANGO_SETTINGS_MODULE", "shop.settings.live")`,
+				"shop/settings/dev.py":  "from .test import *\nPOLICY['img-src'].append('localhost:9001')\n",
+				"shop/settings/test.py": "os.getenv('S3_HOST', 'localhost:9001')",
+			}, files{"DJANGO_SETTINGS_MODULE": "shop.settings.dev", "S3_HOST": "s3:9000"},
+		},
+		"an image of Rails without the gems for development": {
+			railsApp, files{"Dockerfile": "FROM ruby\nCOPY . .\nRUN bundle config without 'development test'\nCMD rails s\n"},
+			files{"RAILS_ENV": "production", "SECRET_KEY_BASE": "$(SESSION_SECRET)"},
+		},
+		"variables of the Dockerfile": {
+			nodeApp, files{
+				"a.js":       "f(process.env.VITE_A, process.env.B_C)",
+				"Dockerfile": "FROM node\nENV VITE_A=1\nCOPY . .\nFROM node\nENV B_C=1\nCMD node .\n",
+			}, files{},
+		},
 		"another app of the sources": {
 			files{"a/package.json": server, "b/go.mod": "module b", "b/main.go": goMain},
 			files{"a/a.js": "fetch(process.env.API_URL || 'http://localhost:9000')"}, files{"API_URL": "http://b:9000"},
@@ -128,6 +154,33 @@ func TestCompare_GivesAppsTheirSettings(t *testing.T) {
 			require.Empty(t, c.Notes)
 		})
 	}
+}
+
+func TestCompare_TakesThePortOfAnAddressWithoutAHost(t *testing.T) {
+	c := beside(t, goApp, files{
+		"main.go":      "package main\nfunc main() { http.ListenAndServe(os.Getenv(\"ADDR\"), nil) }",
+		".env.example": "ADDR=:3000\n",
+	})
+	require.Equal(t, 3000, c.Missing[0].Port)
+}
+
+func TestCompare_LeadsTheAddressOfAnAppToItsOwnHostPort(t *testing.T) {
+	found, _ := find(t, files{
+		"package.json": server, "a.js": "process.env.BASE_URL", ".env.example": "BASE_URL=http://localhost:3000",
+	})
+	other := project.App{Name: "board", Kind: project.KindImage, Image: "grafana", Port: 3000, HostPort: 3000}
+	c := found.Compare("compose.yaml", project.Stack{Apps: []project.App{other}})
+	require.Equal(t, files{"BASE_URL": "http://localhost:3001"}, c.Missing[0].Env)
+}
+
+func TestCompare_ReadsOnlyCodeThatRuns(t *testing.T) {
+	image := files{"Dockerfile": "FROM a\nCOPY . .\nCMD a\n"}
+	require.Empty(t, beside(t, image, files{
+		"Cargo.toml": "", "build.rs": `env::var("OUT_DIR").unwrap()`, "assets/plugin.py": "os.environ['SHELL']",
+	}).Notes)
+	require.Empty(t, beside(t, image, files{
+		"mix.exs": "", "lib/a.ex": "@doc \"\"\"\n  System.fetch_env!(\"EXAMPLE\")\n\"\"\"\n",
+	}).Notes)
 }
 
 func TestCompare_KeepsTheDatabaseOfTheComposeFile(t *testing.T) {
@@ -204,4 +257,38 @@ func TestCompare_NamesOnlyLinesThatListenOrConnect(t *testing.T) {
 	require.Len(t, beside(t, nodeApp, files{"config/default.json": `{"db": {"host": "localhost"}}`}).Notes, 1)
 	require.Empty(t, beside(t, pythonApp, files{"run.py": `uvicorn.run(app, host="127.0.0.1")`}).Notes, "it is not run")
 	require.Empty(t, beside(t, railsApp, files{"config/cable.yml": "development:\n  url: redis://localhost\n"}).Notes)
+}
+
+func TestCompare_RunsSymfonyWithoutItsBundlesForDevelopment(t *testing.T) {
+	c := beside(t, files{
+		"composer.json": `{"require": {"symfony/framework-bundle": "7.1"}}`, "public/index.php": "", ".env": "APP_ENV=dev",
+	}, nil)
+	require.Equal(t, "prod", c.Missing[0].Env["APP_ENV"])
+}
+
+func TestFind_ReadsRequirementsInUTF16(t *testing.T) {
+	text := "\xff\xfe"
+	for _, letter := range "fastapi\r\npsycopg2\r\n" {
+		text += string(letter) + "\x00"
+	}
+	found, _ := find(t, files{"requirements.txt": text, "main.py": fastapi})
+	require.Equal(t, []string{"postgres"}, found.Services[0].DependsOn)
+}
+
+func TestCompare_NamesAddressesThatStayOnLocalhost(t *testing.T) {
+	const builder = `var c = new ConfigurationBuilder().AddJsonFile("appsettings.json")%s.Build();
+		c.GetConnectionString("Db");`
+	dotNet := func(more string) files {
+		return files{
+			"Api.csproj": webSDK + `<PackageReference Include="Npgsql" />`, "Program.cs": fmt.Sprintf(builder, more),
+			"appsettings.json": `{"ConnectionStrings": {"Db": "Host=localhost;Port=5544"}}`,
+		}
+	}
+	notes := func(app, more files) string { return fmt.Sprint(beside(t, app, more).Notes) }
+	require.Contains(t, notes(dotNet(""), nil), "Add .AddEnvironmentVariables()")
+	require.Empty(t, beside(t, dotNet(".AddEnvironmentVariables()"), nil).Notes)
+	require.Contains(t, notes(pythonApp, files{
+		"a.py":         "os.environ['LLM_URL'], os.environ['CLIENT_URL']",
+		".env.example": "LLM_URL=http://localhost:1234/v1\nCLIENT_URL=http://localhost:5173",
+	}), "has localhost in LLM_URL, which")
 }

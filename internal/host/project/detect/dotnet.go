@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/paws360/pawskind/internal/host/project"
 )
 
 // connectionPrefix begins the variables that override the connection strings of .NET.
@@ -15,10 +17,23 @@ const developmentSettings = "appsettings.Development.json"
 
 var (
 	projectReference = regexp.MustCompile(`<ProjectReference\s+Include="([^"]+)"`)
+	// ownConfiguration matches code whose ConfigurationBuilder reads variables, or serves only the tools for migrations.
+	ownConfiguration = regexp.MustCompile(`AddEnvironmentVariables|IDesignTimeDbContextFactory`)
 	// jsonExtras matches a text, which stays, and the comments that .NET allows in JSON.
 	jsonExtras   = regexp.MustCompile(`"(?:[^"\\\n]|\\.)*"|//.*|(?s:/\*.*?\*/)`)
 	variableForm = regexp.MustCompile(`^[\w.-]+$`)
 )
+
+// configurationNotes names the lines with which an application ignores the connection strings that it gets.
+func configurationNotes(c *connector) (notes []project.Note) {
+	for _, at := range c.Service.code.ignoresEnv {
+		if slices.ContainsFunc(c.Service.code.connections, func(u use) bool { return u.place.File == at.File }) {
+			notes = append(notes, project.Note{File: at.File, Line: at.Line, Text: c.Name + " ignores variables here, " +
+				"so it keeps the address of appsettings.json. Add .AddEnvironmentVariables() before .Build()"})
+		}
+	}
+	return notes
+}
 
 // referencedProjects returns the folders of the projects that a project file refers to, also indirectly.
 func (t *tree) referencedProjects(file string) (folders []string) {
@@ -42,7 +57,7 @@ func (t *tree) appSettings(folder string) map[string]value {
 			continue
 		}
 		file := path.Join(folder, name)
-		content := jsonExtras.ReplaceAllStringFunc(strings.TrimPrefix(t.read(file), "\ufeff"), func(found string) string {
+		content := jsonExtras.ReplaceAllStringFunc(t.read(file), func(found string) string {
 			if found[0] == '"' {
 				return found
 			}

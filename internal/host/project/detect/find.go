@@ -109,6 +109,11 @@ func (f *Found) addServices() {
 		if needsBuild(r.content) {
 			continue // the recipes of pawskind compile the module, too
 		}
+		if f.tree.lacksStandalone(r) {
+			f.general = append(f.general, project.Note{File: r.file, Text: "It is not used, because it copies " +
+				".next/standalone. To use it, set output: 'standalone' in next.config, and run pawskind init --force"})
+			continue
+		}
 		packed = append(packed, r.module)
 		if r.module != nil && r.module.isServer() {
 			r.module = nil // the Dockerfile says how it starts

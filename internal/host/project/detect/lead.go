@@ -21,6 +21,10 @@ var (
 	ofPostgres      = regexp.MustCompile(`(?i)(^|_)(db|database|pg|postgres|postgresql)_+$`)
 	serviceVariable = regexp.MustCompile(`^([a-z]{5,})_(url|uri|host|endpoint|addr|address|servers?)$`)
 	bareAddress     = regexp.MustCompile(`^` + loopback + `:(\d+)($|,)`)
+	localURL        = regexp.MustCompile(`^https?://` + loopback + `:(\d+)`)
+	// ofSite matches variables with the address of the project's own pages, from which an application makes links.
+	ofSite = regexp.MustCompile(`(?i)^(base_)?ur[il]$|domain|(^|_|next)(app|application|site|web|client|auth|server|` +
+		`host|backend|root|home|ui)_(base_)?ur[il]$`)
 )
 
 // leadAddress overrides a setting that has an address of this machine, and adds the database that it leads to.
@@ -29,6 +33,9 @@ func (c *connector) leadAddress(name string) {
 	_, set := c.Env[name]
 	if set || v.text == "" || provided.MatchString(strings.ToUpper(name)) || listenVariable.MatchString(name) ||
 		forBrowser.MatchString(name) || !c.isRead(name) && !v.loaded && !connectsLocally.MatchString(v.text) {
+		return
+	}
+	if isOwnSite(name, v.text, c.Port) {
 		return
 	}
 	if match := hostVariable.FindStringSubmatch(name); match != nil && localHost.MatchString(v.text) {
@@ -50,10 +57,19 @@ func (c *connector) leadAddress(name string) {
 	}
 }
 
+// isOwnSite reports whether a variable has the address at which a browser opens the application with this port.
+func isOwnSite(name, text string, port int) bool {
+	match := localURL.FindStringSubmatch(text)
+	return match != nil && number(match[1]) == port && ofSite.MatchString(name)
+}
+
 // isStranded reports whether a file leads a client to a port of this machine that no service publishes. A default in
 // the code can belong to a feature that is off.
 func (c *connector) isStranded(name string, v value) bool {
 	address := bareAddress.FindStringSubmatch(v.text)
+	if address == nil && !ofSite.MatchString(name) {
+		address = localURL.FindStringSubmatch(v.text)
+	}
 	return c.values[name].text != "" && c.isRead(name) &&
 		(connectsLocally.MatchString(v.text) || address != nil && number(address[1]) != c.Port)
 }

@@ -36,7 +36,7 @@ var (
 	clientWord = regexp.MustCompile(`(?i)postgres|psycopg|redis|\b(?:db|database|dbname|password|pool)\b|db_`)
 	// notConnecting matches messages, addresses for a browser, comparisons, and defaults of variables.
 	notConnecting = regexp.MustCompile(`(?i)console\.|\blog(ger|ging)?\.|print|origin|cors|allowed|redirect|callback|` +
-		`swagger|auth\w*url|token_?url|url_options|example|[=!]==?\s*["']|process\.env|getenv|environ|` +
+		`swagger|-src\b|csp_|auth\w*url|token_?url|url_options|example|[=!]==?\s*["']|process\.env|getenv|environ|` +
 		`env\w*(\.\w+)?[.(\[:]|\bconfig\w*(\.\w+)?(<\w+>)?\(|default|\.(replace|contains|includes|startswith|equals)\(`)
 	// settingsFile matches files with settings that no variable overrides, relative to the application's folder.
 	settingsFile = regexp.MustCompile(`^(?:\w+/)?(?:(?:orm|app\.)?config|settings|application)\.\w+$|` +

@@ -17,10 +17,11 @@ import (
 // tool matches images that applications use and that are none themselves.
 var tool = regexp.MustCompile(`(?i)(^|[/_-])(postgres\w*|postgis|pgvector|timescaledb\S*|mysql|mariadb|percona|` +
 	`mongo\w*|redis\S*|valkey|memcached|rabbitmq|\S*kafka\S*|zookeeper|redpanda|nats|elasticsearch|opensearch\S*|kibana|` +
-	`minio|mc|localstack|azurite|mailhog|mailpit|maildev|mailcatcher|smtp4dev|inbucket|adminer|pgadmin\d*|phpmyadmin|` +
+	`minio|mc|localstack|azurite|mailhog|mailpit|maildev|mailcatcher|smtp4dev|inbucket|adminer\w*|pgadmin\d*|` +
 	`mongo-express|redisinsight|jaeger|all-in-one|zipkin|prometheus|grafana|loki|tempo|otel\S*|opentelemetry\S*|` +
 	`clickhouse\S*|cassandra|neo4j|etcd|consul|vault|keycloak|qdrant|weaviate|chroma|milvus|mssql/server|azure-sql-edge|` +
 	`couchdb|influxdb|mosquitto|activemq\S*|pulsar|ollama|pgbouncer|traefik|meilisearch|typesense|dynamodb\S*|wiremock|` +
+	`phpmyadmin|dbgate|cloudbeaver|flower|asynqmon|bull-?board|` +
 	`mockserver|toxiproxy|umami|metabase|pgweb|[\w-]*exporter|selenium\S*|selenoid)([:@]|$)`)
 
 // usualAppName matches the names that a Compose file gives to the project's own application.
@@ -124,7 +125,20 @@ func (f Found) inactiveServices(file string, stack project.Stack) (apps []projec
 		context := cmp.Or(yamltree.Text(build), yamltree.Text(yamltree.Get(build, "context")))
 		app.Path = filepath.Join(f.tree.root, path.Dir(file), context)
 		app.Dockerfile = cmp.Or(yamltree.Text(yamltree.Get(build, "dockerfile")), "Dockerfile")
+		app.Target = yamltree.Text(yamltree.Get(build, "target"))
 		apps = append(apps, app)
 	}
 	return apps
+}
+
+// isOneOfSeveral reports whether services build several targets of a Dockerfile whose last stage opens no port. That
+// stage need not be the server.
+func (f Found) isOneOfSeveral(s Service, services []project.App) bool {
+	targets := map[string]bool{}
+	for _, app := range services {
+		if f.runs(app, s) {
+			targets[app.Target] = true
+		}
+	}
+	return s.recipe != nil && s.Port == 0 && len(targets) > 1
 }

@@ -49,12 +49,24 @@ func (f *Found) settingsOf(s *Service) settings {
 		maps.Copy(set.values, config.overridable())
 	case project.KindDotNet:
 		maps.Copy(set.values, f.tree.appSettings(own))
-		if slices.Contains(f.tree.folders[own], developmentSettings) {
+		if slices.Contains(f.tree.folders[own], developmentSettings) ||
+			strings.Contains(f.tree.read(path.Join(own, "Properties/launchSettings.json")), `"Development"`) {
 			s.Env["ASPNETCORE_ENVIRONMENT"] = "Development"
+		}
+	case project.KindPHP:
+		if s.recipe == nil && strings.Contains(f.tree.read(path.Join(own, "composer.json")), "symfony/framework-bundle") {
+			s.Env["APP_ENV"] = "prod" // dev loads bundles of require-dev, which the recipe does not install
 		}
 	case project.KindRuby:
 		if file := path.Join(own, "config/application.rb"); f.tree.has(path.Dir(file), path.Base(file)) {
 			uses = append(uses, use{name: "SECRET_KEY_BASE", place: place{file, 1}}) // Rails itself reads it
+			if s.recipe != nil && !s.recipe.sets("RAILS_ENV") && withoutDevelopment.MatchString(s.recipe.text) {
+				s.Env["RAILS_ENV"] = "production"
+			}
+		}
+	case project.KindPython:
+		if server := s.sources.server; s.recipe == nil && server.OtherSettings {
+			s.Env["DJANGO_SETTINGS_MODULE"] = server.Settings
 		}
 	}
 	for _, u := range uses {

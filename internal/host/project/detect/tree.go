@@ -90,7 +90,7 @@ func depth(name string) int {
 
 // read returns the content of a file, or an empty string.
 func (t *tree) read(name string) string {
-	content, _ := confined.ReadFile(filepath.Join(t.root, name))
+	content, _ := confined.ReadText(filepath.Join(t.root, name))
 	return string(content)
 }
 

@@ -28,6 +28,7 @@ func findPython(s Sources) (Server, bool) {
 	if command, at := s.process("web"); command != "" && (server.Marker != "" || onlyPython) {
 		if isDjango && django.Folder == "." {
 			server.Marker, server.Prepare = django.Marker, django.Prepare
+			server.Settings, server.OtherSettings = django.Settings, django.OtherSettings
 		}
 		server.Marker = cmp.Or(server.Marker, at.File)
 		server.Packages = pythonServers(command)
@@ -71,6 +72,7 @@ func (s Sources) django(server Server) (Server, bool) {
 	if match := settingsModule.FindStringSubmatch(s.read(server.Marker)); match != nil {
 		settings = match[1]
 	}
+	server.Settings, server.OtherSettings = settings, settings != "" && s.servesOtherThan(settings)
 	server.Prepare = []string{"python manage.py migrate --noinput"}
 	dependencies := s.pythonDependencies()
 	if module := s.gateway(server.Folder, "asgi.py", settings); module != "" && asyncDjango.MatchString(dependencies) {
@@ -90,6 +92,17 @@ func (s Sources) django(server Server) (Server, bool) {
 		server.Start = "DJANGO_WSGI=" + module + " " + wsgi("pawskind_django:application")
 	}
 	return server, true
+}
+
+// servesOtherThan reports whether a file for Django's servers names other settings than these.
+func (s Sources) servesOtherThan(settings string) bool {
+	return slices.ContainsFunc(s.names, func(name string) bool {
+		if base := path.Base(name); base != "wsgi.py" && base != "asgi.py" {
+			return false
+		}
+		match := settingsModule.FindStringSubmatch(s.read(name))
+		return match != nil && match[1] != settings
+	})
 }
 
 // gateway returns the module with this file name in a Django project: that next to the settings, or else the first one.

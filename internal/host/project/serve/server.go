@@ -99,6 +99,9 @@ type Server struct {
 	// Port is where it listens by default. At is the line that says so; it is empty for a port of the framework.
 	Port int
 	At   Place
+	// Settings is the module that manage.py of Django takes. OtherSettings is set if the server would take another.
+	Settings      string
+	OtherSettings bool
 	// Others are the main packages of a Go module that open no port.
 	Others []string
 }

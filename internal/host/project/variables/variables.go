@@ -2,11 +2,13 @@
 package variables
 
 import (
+	"io"
 	"regexp"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/dotenv"
 	"github.com/compose-spec/compose-go/v2/template"
+	"github.com/sirupsen/logrus"
 
 	"github.com/paws360/pawskind/internal/budget"
 )
@@ -20,6 +22,9 @@ func None(string) (string, bool) { return "", false }
 // Parse adds the variables of a .env file to values. A reference gets its value from lookup, or else from values.
 func Parse(b *budget.Budget, text string, values map[string]string, lookup Lookup) error {
 	Charge(b, text)
+	// compose-go warns of each reference without a value, also in an example.
+	defer logrus.SetOutput(logrus.StandardLogger().Out)
+	logrus.SetOutput(io.Discard)
 	// Only this function of compose-go fills a map that the lookup can see.
 	return dotenv.ParseWithFormat(strings.NewReader(text), "the variables", values, func(name string) (string, bool) {
 		value, found := lookup(name)
