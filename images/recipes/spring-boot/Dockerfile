@@ -41,7 +41,7 @@ RUN apt-get update \
     && install -d -o 10001 -g 10001 /app
 COPY --from=jre /opt/jre /opt/java
 COPY --from=build /output/lib /app/lib
-COPY --from=build /output/app.jar /output/start /app/
+COPY --from=build /output/app.?ar /output/start /app/
 # Applications write relative files such as logs/app.log. In the cluster, only this folder is writable.
 WORKDIR /tmp
 USER 10001:10001

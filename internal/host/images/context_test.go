@@ -287,5 +287,7 @@ func TestBuildError_ShowsFailedStep(t *testing.T) {
 	require.Equal(t, "[ERROR] A.java:[1,2] ';' expected", failed.Reason())
 	failed.Log = "Step 3/4 : RUN go build\n# shop/cmd/api\ncmd/api/main.go:5:2: undefined: x\n"
 	require.Equal(t, "cmd/api/main.go:5:2: undefined: x", failed.Reason())
+	failed.Log = "3:7 Warning: Use @ts-expect-error\nType error: missing semicolon\n"
+	require.Equal(t, "Type error: missing semicolon", failed.Reason())
 	require.Equal(t, "exit status 1", (&BuildError{Err: failed.Err}).Reason())
 }

@@ -30,6 +30,7 @@ var (
 	engineLine = regexp.MustCompile(
 		`^ ---> |^Removing intermediate container |^The command '.*' returned a non-zero code|^# [\w./-]+$`)
 	errorWord = regexp.MustCompile(`(?i)\b(error|err!|fatal|cannot|not found|denied|failed)\b`)
+	warning   = regexp.MustCompile(`(?i)\bwarn(ing)?:`)
 )
 
 // step returns the output of the failed step.
@@ -58,7 +59,8 @@ func (e *BuildError) Reason() string {
 	if len(lines) == 0 {
 		return e.Err.Error()
 	}
-	i := slices.IndexFunc(lines, errorWord.MatchString)
+	isError := func(line string) bool { return errorWord.MatchString(line) && !warning.MatchString(line) }
+	i := slices.IndexFunc(lines, isError)
 	return strings.TrimSpace(lines[max(i, 0)])
 }
 

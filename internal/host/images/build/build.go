@@ -4,6 +4,7 @@
 package build
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -118,17 +119,19 @@ func (b *Builder) explain(app project.App, err error) error {
 		return problem.New(problem.AppNotBuilt, "the image of app %s cannot be built", app.Name).Because(err)
 	}
 	b.Progress.Note("%s", failed.Tail(40))
-	found := problem.New(problem.AppNotBuilt, "the image of app %s cannot be built: %s", app.Name, failed.Reason())
-	if missingDatabase.MatchString(failed.Log) {
+	refusal := strings.TrimSpace(missingDatabase.FindString(failed.Log))
+	found := problem.New(problem.AppNotBuilt, "the image of app %s cannot be built: %s", app.Name,
+		cmp.Or(refusal, failed.Reason()))
+	if refusal != "" {
 		return found.Do("Builds run before the databases. Read the data when a page is requested, " +
 			"in Next.js with: export const dynamic = 'force-dynamic'")
 	}
 	return found
 }
 
-// missingDatabase matches what clients print in a build, where PGHOST is only a word.
+// missingDatabase matches the line that clients print in a build, where PGHOST is only a word.
 var missingDatabase = regexp.MustCompile(
-	`(?i)(ENOTFOUND|EAI_AGAIN) PGHOST|ECONNREFUSED \S*:5432|reach database server at`,
+	`(?i)[\w :.']*(?:(?:ENOTFOUND|EAI_AGAIN) PGHOST|ECONNREFUSED \S*:5432|reach database server at \S*)`,
 )
 
 func (b *Builder) images() *images.Builder {
@@ -161,6 +164,8 @@ type way struct {
 	pulls []base
 	// instead is the way to take if they cannot be pulled. It can be nil.
 	instead *way
+	// follows are the images that a project's Dockerfile names. A service is built again if one of them changes.
+	follows []base
 	// syntax is the image with which BuildKit reads the Dockerfile. BuildKit can also do it by itself.
 	syntax string
 	// trusting is set if the build needs the host's CA certificates. Local base images of recipes have them.
@@ -178,7 +183,7 @@ func (b *Builder) existing(ctx context.Context, app project.App, w way) (Image, 
 		return Image{}, false, err
 	}
 	if app.Container != nil {
-		if !b.Engine.HasImage(ctx, made) {
+		if !b.isCurrent(ctx, made, w.follows) {
 			return Image{}, false, nil
 		}
 		image, err := b.plain(ctx, app, made)
@@ -203,14 +208,18 @@ func (b *Builder) make(ctx context.Context, app project.App, w way) (Image, erro
 			return Image{}, err
 		}
 	}
+	w.image.Labels = map[string]string{}
 	if w.text != "" {
-		w.image.Labels = map[string]string{wayLabel: w.text}
+		w.image.Labels[wayLabel] = w.text
+	}
+	if ids := b.ids(ctx, w.follows); len(ids) > 0 {
+		w.image.Labels[basesLabel] = strings.Join(ids, " ")
 	}
 	made, err := images.Ref(b.Root, w.image)
 	if err != nil {
 		return Image{}, err
 	}
-	if !b.Engine.HasImage(ctx, made) {
+	if !b.isCurrent(ctx, made, w.follows) {
 		if w.trusting {
 			if w.image.Recipe, err = b.trusting(ctx, w.image.Recipe); err != nil {
 				return Image{}, err

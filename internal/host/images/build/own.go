@@ -42,6 +42,9 @@ func (b *Builder) dockerfile(ctx context.Context, app project.App) (Image, error
 		return Image{}, err
 	}
 	asked := way{image: o.image, syntax: o.syntax, trusting: true}
+	if app.Container != nil {
+		asked.follows = o.bases
+	}
 	if image, ok, err := b.existing(ctx, app, asked); ok || err != nil {
 		return image, err
 	}

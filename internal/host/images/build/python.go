@@ -71,7 +71,7 @@ func readPython(folder string, s serve.Server) pythonProject {
 	p := pythonProject{Server: s, Version: pythonVersion(folder)}
 	text := ""
 	for _, install := range pythonInstalls {
-		content, err := confined.ReadFile(filepath.Join(folder, install.file))
+		content, err := confined.ReadText(filepath.Join(folder, install.file))
 		if err != nil {
 			continue
 		}
@@ -84,6 +84,9 @@ func readPython(folder string, s serve.Server) pythonProject {
 			p.Install = "uvx poetry lock && uvx poetry install --only main --no-root"
 		}
 	}
+	if devSettings.MatchString(s.Settings) && p.Install != "" {
+		p.Install = withDevelopment(folder, p.Install)
+	}
 	if p.Install == "" {
 		p.Install = "true"
 		p.Packages = append(slices.Clone(p.Packages), importedFrameworks(folder)...)
@@ -95,6 +98,31 @@ func readPython(folder string, s serve.Server) pythonProject {
 		}
 	}
 	return p
+}
+
+var (
+	// devSettings matches Django's settings for development, which load packages such as the debug toolbar.
+	devSettings = regexp.MustCompile(`[._](dev|development|local)$`)
+	allGroups   = strings.NewReplacer(
+		" --no-dev", "", " --only main", "", " --prod", "", "requirements >", "requirements --dev >")
+)
+
+// withDevelopment returns a command that also installs the dependencies for development. The application may not need
+// them, so their failure does not end the build.
+func withDevelopment(folder, install string) string {
+	more := allGroups.Replace(install)
+	for _, name := range []string{
+		"requirements/local.txt", "requirements/dev.txt", "requirements/development.txt", "requirements-dev.txt",
+		"requirements_dev.txt",
+	} {
+		if more == install && confined.Exists(folder, name) {
+			more = "uv pip install -r " + name
+		}
+	}
+	if more == install {
+		return install
+	}
+	return "{ " + install + "; } && { " + more + " || true; }"
 }
 
 // importedFrameworks returns the frameworks that the files in a folder import.

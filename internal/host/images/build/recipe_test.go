@@ -106,6 +106,8 @@ func TestExplain_NamesTheMissingDatabase(t *testing.T) {
 		require.ErrorContains(t, err, log)
 		require.Contains(t, problem.Of(err)[0].Remedy, remedy)
 	}
+	failed := &images.BuildError{Log: "Error in a page that is skipped\nError: connect ECONNREFUSED ::1:5432"}
+	require.ErrorContains(t, b.explain(project.App{}, failed), "built: Error: connect ECONNREFUSED")
 }
 
 // A link in a cloned repository must not bring a file of the developer into a build with internet access.

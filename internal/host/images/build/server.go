@@ -24,7 +24,7 @@ func serversIn(folder string) ([]serve.Server, error) {
 		return nil, err
 	}
 	return serve.Find(serve.NewSources(names, func(name string) string {
-		content, _ := confined.ReadFile(filepath.Join(folder, name))
+		content, _ := confined.ReadText(filepath.Join(folder, name))
 		return string(content)
 	})), nil
 }

@@ -3,7 +3,10 @@ package build
 import (
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -46,6 +49,34 @@ func TestReadPython_ChoosesTheInstaller(t *testing.T) {
 		require.Equal(t, test.version, p.Version, name)
 		require.Equal(t, test.compile != "", len(p.Compile) > 0, name)
 	}
+}
+
+func TestReadPython_AddsWhatSettingsForDevelopmentLoad(t *testing.T) {
+	install := func(settings string, files map[string]string) string {
+		return readPython(folder(t, files), serve.Server{Settings: settings}).Install
+	}
+	locked := map[string]string{"uv.lock": ""}
+	require.Contains(t, install("config.settings.dev", locked), "&& { uv sync --frozen --no-install-project || true; }")
+	require.NotContains(t, install("config.settings", locked), "&&")
+	require.Contains(t, install("config.settings.local", map[string]string{
+		"requirements/base.txt": "", "requirements/local.txt": "",
+	}), "&& { uv pip install -r requirements/local.txt || true; }")
+}
+
+// With assume_ssl, Rails refuses each form that a browser sends by HTTP.
+func TestRubyRecipe_TurnsOffHTTPS(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("needs Linux: the recipe uses GNU sed")
+	}
+	script, err := os.ReadFile(filepath.Join(checkout, "images/recipes/ruby/install"))
+	require.NoError(t, err)
+	const file = "config/environments/production.rb"
+	command := exec.CommandContext(t.Context(), "sh", "-c", string(regexp.MustCompile(`sed .*_ssl.*`).Find(script)))
+	command.Dir = folder(t, map[string]string{file: "  config.assume_ssl = true\n  config.force_ssl = true\n"})
+	require.NoError(t, command.Run())
+	changed, err := os.ReadFile(filepath.Join(command.Dir, file))
+	require.NoError(t, err)
+	require.Equal(t, "  config.assume_ssl = false\n  config.force_ssl = false\n", string(changed))
 }
 
 func TestOtherVersion(t *testing.T) {
