@@ -86,3 +86,11 @@ func TestRedis_DescribesItsSession(t *testing.T) {
 		Last: "AUTH", Settings: []string{"SELECT 3"},
 	}, c)
 }
+
+func TestParseCommand_KnowsTheWritesOfModules(t *testing.T) {
+	parse := func(verb string) statement { return parseCommand(verb, []string{verb, "cart:7", "$"}, &scripts{}) }
+	require.Equal(t, []string{"JSON.SET cart:*"}, parse("JSON.SET").writes)
+	require.False(t, parse("JSON.SET").accumulates)
+	require.True(t, parse("JSON.ARRAPPEND").accumulates)
+	require.Empty(t, parse("JSON.GET").writes)
+}
