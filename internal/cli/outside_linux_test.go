@@ -225,3 +225,19 @@ func TestCommands_TouchNothingOutsideWithoutConsent(t *testing.T) {
 		}
 	}
 }
+
+// Only a running database reads them, so the test above cannot see that they are used.
+func TestUp_AsksForInitScriptsOutside(t *testing.T) {
+	top := project.Resolve(t.TempDir())
+	t.Setenv("HOME", top+"/home")
+	t.Setenv("XDG_CONFIG_HOME", "")
+	writeTree(t, top, map[string]string{
+		"outside/tables.sql": "SELECT 1;", "shop/Dockerfile": "FROM scratch\n",
+		"shop/" + project.File: "ports: auto\napps: {web: {path: ., initScripts: [../outside/tables.sql]}}",
+	})
+	t.Chdir(top + "/shop")
+	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0", "NCPU": 8, "MemTotal": 34359738368}' ;;
+		ps*) ;;
+		*) exit 1 ;;`)
+	require.Regexp(t, `(?s)outside/tables\.sql.*--yes`, runWithoutTerminal(t, "up"))
+}

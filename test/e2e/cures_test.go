@@ -19,7 +19,7 @@ var outdatedShop = map[string]string{
     ports: ["8085:8080"]
     environment: {DATABASE_URL: "postgresql://shop:secret@db/shop"}
     depends_on: [db]
-    healthcheck: {test: "wget -O- http://localhost:8080/status", interval: 2s}
+    healthcheck: {test: "wget -qO- http://localhost:8080/status", interval: 2s}
   db:
     image: postgres:17-alpine
     environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: secret}
@@ -59,7 +59,7 @@ func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
 
 	for _, lines := range [][]string{
 		{`API_PORT: "8080"`, "initScripts: [db/schema.sql, db/seed.sql]"},
-		{"healthcheck: wget -O- http://localhost:8080/healthz"},
+		{"healthcheck: wget -qO- http://localhost:8080/healthz"},
 	} {
 		failed := try("up")
 		require.NotZero(t, failed.code, failed.all())

@@ -2,10 +2,8 @@ package e2e
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -54,19 +52,16 @@ func TestOwnApplication(t *testing.T) {
 	// A wrong port is explained, and the databases keep running. The named change helps.
 	config, err := os.ReadFile(filepath.Join(folder, "pawskind.yaml"))
 	require.NoError(t, err)
-	setPort := func(port int) {
-		changed := fmt.Appendf(slices.Clone(config), "apps:\n  api: {port: %d}\n", port)
-		require.NoError(t, os.WriteFile(filepath.Join(folder, "pawskind.yaml"), changed, 0o644))
-	}
-	setPort(4000)
+	config = append(config, "apps:\n  api: {port: 4000}\n"...)
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "pawskind.yaml"), config, 0o644))
 	changed := run("up", "--wait=false")
 	require.Zero(t, changed.code, changed.all())
 	eventually(t, time.Minute, "doctor finds the wrong port", func() bool {
-		found := run("doctor", "api").all()
-		return strings.Contains(found, "it listens on port 3000, but port is 4000") &&
-			strings.Contains(found, "set port: 3000 for api in pawskind.yaml")
+		return strings.Contains(run("doctor", "api").all(), "it listens on port 3000, but port is 4000")
 	})
-	setPort(3000)
+	fixed := run("doctor", "--fix")
+	require.Zero(t, fixed.code, fixed.all())
+	require.Contains(t, fixed.all(), "port: 3000")
 	corrected := run("up")
 	require.Zero(t, corrected.code, corrected.all())
 	require.Contains(t, fetch(t, shopPort, "/"), "Welcome")

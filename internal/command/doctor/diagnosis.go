@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -42,6 +43,8 @@ type Diagnosis struct {
 // add adds what was found about a pod. logError is why its log cannot be read.
 func (d *Diagnosis) add(spec v1alpha1.AppSpec, pod *corev1.Pod, s app.Symptoms, logError error) {
 	switch {
+	case s.Ready && !app.Serves(spec, s.Listening) && mayFailAgain(pod, s.Now):
+		s.Ready, d.State = false, "has failed soon after its last start, and has just started again"
 	case s.Ready:
 		d.Ready, d.State = true, "serves requests"
 		if !app.Serves(spec, s.Listening) {
@@ -61,6 +64,19 @@ func (d *Diagnosis) add(spec v1alpha1.AppSpec, pod *corev1.Pod, s app.Symptoms, 
 	d.built = !slices.ContainsFunc(s.Log, func(r logs.Record) bool { return compiles.MatchString(r.Message) })
 	d.Findings = app.Merge(d.Findings, app.Diagnose(spec, s))
 	d.Warnings = d.Ready && (len(d.Findings) > 0 || d.LogError != "")
+}
+
+// mayFailAgain reports whether a container has failed within its first minute, and has not yet run clearly longer
+// since. A worker has no port, so it is ready for a moment in each round of a crash loop.
+func mayFailAgain(pod *corev1.Pod, now time.Time) bool {
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		last := c.LastTerminationState.Terminated
+		if last == nil || last.ExitCode == 0 || c.State.Running == nil {
+			return false
+		}
+		lasted := last.FinishedAt.Sub(last.StartedAt.Time)
+		return lasted < time.Minute && now.Sub(c.State.Running.StartedAt.Time) < lasted+5*time.Second
+	})
 }
 
 // compiles matches what the servers for development of Next.js and Vite log, and no finished build does.

@@ -97,6 +97,7 @@ func TestProjectFiles_FindTheLineToChange(t *testing.T) {
       - ./uploads:/data
   db:
     image: postgres:17
+  mail: {image: axllent/mailpit, profiles: [tools]}
 `,
 		".env":           "# reids\nCACHE=reids\n",
 		"web.env":        "A=b\nSMTP=smpt\n",
@@ -105,13 +106,9 @@ func TestProjectFiles_FindTheLineToChange(t *testing.T) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), []byte(content), 0o644))
 	}
-	facts := readProjectFiles(
-		t.Context(),
-		workspace.Read(t.Context(), &project.Config{Root: root, Compose: filepath.Join(root, "compose.yml")}, root),
-	).
-		facts(
-			"my-web",
-		)
+	config := workspace.Read(t.Context(), &project.Config{Root: root, Compose: filepath.Join(root, "compose.yml")}, root)
+	facts := readProjectFiles(t.Context(), config).facts("my-web")
+	require.Subset(t, facts.Services, []string{"my-web", "db", "mail"})
 	require.Equal(t, "python manage.py migrate", facts.Migration)
 	require.False(t, facts.SQL)
 	for text, want := range map[string]string{

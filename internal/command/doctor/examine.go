@@ -37,6 +37,8 @@ type Examiner struct {
 	healthy []string
 	// tried has the results of SQL files by their names.
 	tried map[string]error
+	// firstSeen has the times of the causes that Hopeless has found.
+	firstSeen map[string]time.Time
 }
 
 // New returns the Examiner of a project's environment.
@@ -44,8 +46,9 @@ func New(
 	ctx context.Context, config *project.Config, client *kube.Client, e *engine.Engine, env *v1alpha1.PawsEnvironment,
 ) Examiner {
 	return Examiner{
-		config, client, e, env, readProjectFiles(ctx, config),
-		fmt.Sprintf("kubectl --context kind-%s -n %s", config.Name, env.Namespace), nil, map[string]error{},
+		config: config, client: client, engine: e, env: env, files: readProjectFiles(ctx, config),
+		kubectl: fmt.Sprintf("kubectl --context kind-%s -n %s", config.Name, env.Namespace),
+		tried:   map[string]error{}, firstSeen: map[string]time.Time{},
 	}
 }
 
@@ -125,7 +128,7 @@ func (x Examiner) examine(ctx context.Context, spec v1alpha1.AppSpec) Diagnosis 
 			symptoms.Ready = false
 		}
 		d.add(spec, pod, symptoms, err)
-		if len(d.Findings) == 1 && d.Findings[0].Topic == app.TopicCheck && symptoms.Answers() { // no other cause
+		if len(d.Findings) == 1 && d.Findings[0].Topic == app.TopicCheck && symptoms.MayAnswer() { // no other cause
 			d.page = x.otherPage(ctx, spec, pod)
 		}
 	}

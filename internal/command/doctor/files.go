@@ -37,7 +37,9 @@ func readProjectFiles(ctx context.Context, config *project.Config) projectFiles 
 
 // facts returns what the files say about an app.
 func (p projectFiles) facts(name string) app.Project {
-	facts := app.Project{Place: func(key, text string) string { return p.place(name, key, text) }}
+	facts := app.Project{
+		Place: func(key, text string) string { return p.place(name, key, text) }, Services: p.services(),
+	}
 	i := slices.IndexFunc(p.apps, func(a project.App) bool { return a.Name == name })
 	if i < 0 || p.apps[i].Path == "" {
 		return facts
@@ -50,6 +52,17 @@ func (p projectFiles) facts(name string) app.Project {
 	_, err := flyway.Folder(sources, p.apps[i].Migrations)
 	facts.SQL = err == nil
 	return facts
+}
+
+// services returns the names of the apps and the Compose services, also of those in a profile that is not active.
+func (p projectFiles) services() (names []string) {
+	for _, a := range p.apps {
+		names = append(names, a.Name)
+	}
+	if p.compose != nil {
+		names = slices.Concat(names, p.compose.ServiceNames(), p.compose.DisabledServiceNames())
+	}
+	return names
 }
 
 // place returns the line where a key of an app's service contains the text. The values of variables can also be in env

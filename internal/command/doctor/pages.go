@@ -22,13 +22,17 @@ const pageTimeout = 30 * time.Second
 
 // otherPage returns a page that works, if a pod lacks that of its health check.
 func (x Examiner) otherPage(ctx context.Context, spec v1alpha1.AppSpec, pod *corev1.Pod) string {
+	if app.Container(spec).HealthCheck == nil {
+		return ""
+	}
 	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
 	defer cancel()
+	port, checked := cure.CheckedPage(app.Container(spec).HealthCheck.Command)
 	transport := &http.Transport{DisableKeepAlives: true}
 	transport.DialContext = func(context.Context, string, string) (net.Conn, error) {
-		return x.client.Dial(ctx, pod.Namespace, pod.Name, int(spec.Port))
+		return x.client.Dial(ctx, pod.Namespace, pod.Name, port)
 	}
-	return choosePage(cure.CheckedPage(app.Container(spec).HealthCheck.Command), func(page string) int {
+	return choosePage(checked, func(page string) int {
 		request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://localhost"+page, nil)
 		if err != nil {
 			return 0

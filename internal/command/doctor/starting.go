@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/naming"
 	"github.com/paws360/pawskind/internal/sleep"
 	"github.com/paws360/pawskind/internal/stack/app"
@@ -25,15 +26,31 @@ func (x Examiner) Hopeless(ctx context.Context, pod *corev1.Pod) string {
 	var s app.Symptoms
 	s.Listening, s.Loopback = ports(ctx, x.engine, pod)
 	if found := app.Diagnose(spec, s); len(found) > 0 {
+		if spec.Container != nil && !x.staysElsewhere(name, string(pod.UID)+found[0].Cause, time.Now()) {
+			return ""
+		}
 		return found[0].String()
 	}
 	if s.Check = x.client.CheckMessage(ctx, pod); s.CannotCheck() {
 		return s.Check
 	}
-	if s.Answers() && x.examine(ctx, spec).page != "" {
+	if s.MayAnswer() && x.examine(ctx, spec).page != "" {
 		return "it lacks the page of its health check"
 	}
 	return ""
+}
+
+// portGrace is how long a Compose service may listen only on other ports. A JVM can open that of JMX much earlier.
+const portGrace = time.Minute
+
+// staysElsewhere reports whether a Compose service has had the same wrong ports for portGrace. A finished image, such
+// as a broker's or a database's, can set itself up for longer.
+func (x Examiner) staysElsewhere(service, cause string, now time.Time) bool {
+	if _, known := x.firstSeen[cause]; !known {
+		x.firstSeen[cause] = now
+	}
+	isBuilt := func(a project.App) bool { return a.Name == service && a.Kind != project.KindImage }
+	return now.Sub(x.firstSeen[cause]) >= portGrace && slices.ContainsFunc(x.config.Stack.Apps, isBuilt)
 }
 
 // An app that has just opened its port often logs its errors a moment later.

@@ -81,14 +81,25 @@ func (s *Start) announceApps(ctx context.Context) {
 	s.Note("The apps answer: %s", strings.Join(list, ", "))
 }
 
-const reachTimeout = 10 * time.Second
+const (
+	reachTimeout     = 10 * time.Second
+	firstPageTimeout = 2 * time.Minute
+)
 
 // checkPorts checks that the healthy services also respond on the host. If they do not, the cluster itself is not the
 // cause, so it is kept.
 func (s *Start) checkPorts(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, reachTimeout)
-	defer cancel()
-	if err := kube.Reach(ctx, kube.PublishedServices(s.env, s.Config)); err != nil {
+	reach := func(limit time.Duration) error {
+		ctx, cancel := context.WithTimeout(ctx, limit)
+		defer cancel()
+		return kube.Reach(ctx, kube.PublishedServices(s.env, s.Config))
+	}
+	err := reach(reachTimeout)
+	if kube.LacksOnlyPages(err) && ctx.Err() == nil {
+		s.Show(99, "Waiting for the first page of an app, at most %.0f minutes", firstPageTimeout.Minutes())
+		err = reach(firstPageTimeout)
+	}
+	if err != nil {
 		return err
 	}
 	if len(appimages.NotRunning(s.leftOut)) == 0 {

@@ -24,11 +24,13 @@ type diagnosis struct {
 	restarts map[string]int32
 	// since is when a pod was first seen with a problem that can pass.
 	since map[string]time.Time
+	// began is when the wait began.
+	began time.Time
 	now   func() time.Time
 }
 
 func newDiagnosis(c *Client, namespaces ...string) *diagnosis {
-	return &diagnosis{c, namespaces, map[string]int32{}, map[string]time.Time{}, time.Now}
+	return &diagnosis{c, namespaces, map[string]int32{}, map[string]time.Time{}, time.Now(), time.Now}
 }
 
 const (
@@ -73,13 +75,15 @@ func (d *diagnosis) baseline(ctx context.Context) {
 // findBroken returns a problem for each component with a pod that cannot start without a change.
 func (d *diagnosis) findBroken(ctx context.Context) map[string]*problem.Problem {
 	broken := map[string]*problem.Problem{}
-	for _, pod := range d.list(ctx) {
+	all := d.list(ctx)
+	for _, pod := range all {
 		component := pod.Labels[naming.LabelComponent]
 		if broken[component] != nil {
 			continue
 		}
 		reason := d.judge(&pod)
-		if reason == "" && d.client.ExplainApp != nil && IsApp(&pod) && d.notReadyFor(&pod, appGrace) {
+		if reason == "" && d.client.ExplainApp != nil && IsApp(&pod) && !isReplaced(&pod, all) &&
+			d.notReadyFor(&pod, appGrace) {
 			reason = d.client.ExplainApp(ctx, &pod)
 		}
 		if reason != "" {
@@ -133,14 +137,21 @@ func hasDoneItsWork(pod *corev1.Pod) bool {
 	})
 }
 
-// notReadyFor reports whether the pod's containers have run for that long without becoming ready.
+// isReplaced reports whether a pod ends, or has a successor. Its settings can be out of date.
+func isReplaced(pod *corev1.Pod, all []corev1.Pod) bool {
+	return pod.DeletionTimestamp != nil || slices.ContainsFunc(all, func(other corev1.Pod) bool {
+		return other.Labels[naming.LabelComponent] == pod.Labels[naming.LabelComponent] &&
+			pod.CreationTimestamp.Before(&other.CreationTimestamp)
+	})
+}
+
+// notReadyFor reports whether a container of the pod has run for that long without becoming ready. The time before the
+// wait does not count, because the operator can be about to replace the pod.
 func (d *diagnosis) notReadyFor(pod *corev1.Pod, grace time.Duration) bool {
-	for _, c := range pod.Status.ContainerStatuses {
-		if c.Ready || c.State.Running == nil || d.now().Sub(c.State.Running.StartedAt.Time) < grace {
-			return false
-		}
+	notReady := func(c corev1.ContainerStatus) bool {
+		return !c.Ready && c.State.Running != nil && d.now().Sub(c.State.Running.StartedAt.Time) >= grace
 	}
-	return len(pod.Status.ContainerStatuses) > 0
+	return d.now().Sub(d.began) >= grace && slices.ContainsFunc(pod.Status.ContainerStatuses, notReady)
 }
 
 // passing returns the reason once a problem that can pass has lasted for the grace period.

@@ -178,3 +178,23 @@ func TestWithReport_ReplacesOldStatus(t *testing.T) {
 	require.Equal(t, "Waiting for etcd (0/1 members ready)", step.Waiting)
 	require.Equal(t, 1, step.Healthy)
 }
+
+func TestFindBroken_ExplainsAServiceBesideItsKeeper(t *testing.T) {
+	start := time.Now().Add(-time.Hour)
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(start)}}
+	p := pod(corev1.ContainerStatus{Name: "app", State: running})
+	p.Status.ContainerStatuses = append(p.Status.ContainerStatuses,
+		corev1.ContainerStatus{Name: "keeper", Ready: true, State: running})
+	p.Labels[naming.LabelComponent] = "web"
+	p.OwnerReferences = []metav1.OwnerReference{{Kind: "ReplicaSet", Controller: new(true)}}
+	explain := func(context.Context, *corev1.Pod) string { return "it listens elsewhere" }
+	d := newDiagnosis(&Client{Kube: fake.NewClientset(p), ExplainApp: explain}, "paws360")
+	require.Empty(t, d.findBroken(t.Context()), "new settings can be on their way")
+	d.now = func() time.Time { return d.began.Add(appGrace) }
+	require.ErrorContains(t, d.findBroken(t.Context())["web"], "it listens elsewhere")
+
+	next := p.DeepCopy()
+	next.Name, next.CreationTimestamp, next.Status = "next", metav1.Now(), corev1.PodStatus{}
+	d.client.Kube = fake.NewClientset(p, next)
+	require.Empty(t, d.findBroken(t.Context()), "its successor has the new settings")
+}

@@ -1,6 +1,7 @@
 package kube
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -8,6 +9,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/paws360/pawskind/internal/stack/app"
 )
 
 // CheckMessage says that the health check of a pod fails, and what it printed last. It is "" if that is unknown.
@@ -26,7 +29,7 @@ func (c *Client) CheckMessage(ctx context.Context, pod *corev1.Pod) string {
 
 // checkEvent matches the beginning of the kubelet's messages, such as "Startup probe failed: ", with what the
 // container runtime says before the cause.
-var checkEvent = regexp.MustCompile(`^(\(combined from similar events\): )?\w+ probe (failed|errored[^:]*): ` +
+var checkEvent = regexp.MustCompile(`^(\(combined from similar events\): )?\w+ probe (failed|errored[^:]*): ?` +
 	`(.*unable to start container process: )?`)
 
 func lastCheck(events []corev1.Event) string {
@@ -43,5 +46,5 @@ func lastCheck(events []corev1.Event) string {
 	if at := strings.LastIndex(printed, "curl: ("); at >= 0 { // behind its progress meter
 		printed = printed[at:]
 	}
-	return strings.Join(strings.Fields(printed), " ")
+	return cmp.Or(strings.Join(strings.Fields(printed), " "), app.SilentCheck)
 }

@@ -15,6 +15,7 @@ func TestLastCheck_ReturnsWhatTheCheckPrinted(t *testing.T) {
 		return corev1.Event{Message: message, LastTimestamp: metav1.NewTime(start.Add(time.Duration(second) * time.Second))}
 	}
 	require.Empty(t, lastCheck(nil))
+	require.Equal(t, "it prints nothing", lastCheck([]corev1.Event{event(1, "Startup probe failed: ")}))
 	require.Equal(t, "curl: (22) The requested URL returned error: 404", lastCheck([]corev1.Event{
 		event(1, "Startup probe failed:   % Total  % Received\n  0  0\ncurl: (22) The requested URL returned error: 404\n"),
 	}))

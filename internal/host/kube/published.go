@@ -3,7 +3,9 @@ package kube
 import (
 	"context"
 	"crypto/tls"
+	"errors"
 	"net"
+	"os"
 	"slices"
 	"strconv"
 	"sync"
@@ -68,6 +70,25 @@ func PublishedServices(env *v1alpha1.PawsEnvironment, config *project.Config) []
 	return list
 }
 
+// PublishedDatabases returns the databases at the ports that are published now, whatever the project's files say.
+func PublishedDatabases(env *v1alpha1.PawsEnvironment, now cluster.Publishing) []Published {
+	config := &project.Config{Bind: now.Bind}
+	var databases v1alpha1.PawsEnvironment
+	for _, p := range now.Ports {
+		switch p.Node {
+		case cluster.NodePortPostgres:
+			databases.Spec.Postgres, config.Ports.Postgres = env.Spec.Postgres, int(p.Host)
+		case cluster.NodePortRedis:
+			databases.Spec.Redis, config.Ports.Redis = env.Spec.Redis, int(p.Host)
+		}
+	}
+	return PublishedServices(&databases, config)
+}
+
+// errNoPage means that an app has taken a request and not answered it yet. A development server compiles a page when
+// it is first requested.
+var errNoPage = errors.New("the request for / has timed out")
+
 // Reach sends a request to every published service from the host until all answer or the context
 // ends. It returns a problem for each service without an answer: a service can be healthy in the
 // cluster while another program on the host receives its port's traffic.
@@ -80,16 +101,28 @@ func Reach(ctx context.Context, services []Published) error {
 	wg.Wait()
 	var problems problem.List
 	for i, err := range failed {
-		if err != nil {
-			problems = append(problems, problem.New(problem.Unreachable, "%s is healthy but does not answer on this host at %s",
-				services[i].Name, services[i].Address).Because(err).
-				Do("See what else forwards that port (iptables -t nat -S), or choose another one in pawskind.yaml"))
+		if err == nil {
+			continue
 		}
+		s := services[i]
+		next := "See what else forwards that port (iptables -t nat -S), or choose another one in pawskind.yaml"
+		if errors.Is(err, errNoPage) {
+			next = "Look for the request in pawskind logs " + s.Name + ". If it is missing, see what else forwards that port"
+		}
+		problems = append(problems, problem.New(problem.Unreachable, "%s is healthy but does not answer on this host at %s",
+			s.Name, s.Address).Because(err).Do("%s", next))
 	}
 	if len(problems) == 0 {
 		return nil
 	}
 	return problems
+}
+
+// LacksOnlyPages reports whether each service in an error of Reach is an app that may still be working on its answer.
+func LacksOnlyPages(err error) bool {
+	var problems problem.List
+	return errors.As(err, &problems) &&
+		!slices.ContainsFunc(problems, func(p *problem.Problem) bool { return !errors.Is(p, errNoPage) })
 }
 
 const (
@@ -98,10 +131,14 @@ const (
 )
 
 func (s Published) reach(ctx context.Context) error {
+	patience := reachTimeout
 	for {
-		err := s.probe(ctx)
+		err := s.probe(ctx, patience)
 		if err == nil {
 			return nil
+		}
+		if errors.Is(err, errNoPage) {
+			patience *= 2
 		}
 		if sleep.For(ctx, reachPause) != nil {
 			return err
@@ -109,16 +146,18 @@ func (s Published) reach(ctx context.Context) error {
 	}
 }
 
-func (s Published) probe(ctx context.Context) error {
+func (s Published) probe(ctx context.Context, patience time.Duration) error {
 	dialer := net.Dialer{Timeout: reachTimeout}
 	conn, err := dialer.DialContext(ctx, "tcp", s.Address)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = conn.Close() }()
-	if err := conn.SetDeadline(time.Now().Add(reachTimeout)); err != nil {
+	if err := conn.SetDeadline(time.Now().Add(patience)); err != nil {
 		return err
 	}
+	socket := conn
+	defer context.AfterFunc(ctx, func() { _ = socket.SetDeadline(time.Now()) })()
 	if s.tls {
 		conn = tls.Client(
 			conn,
@@ -129,5 +168,8 @@ func (s Published) probe(ctx context.Context) error {
 		return err
 	}
 	_, err = conn.Read(make([]byte, 1))
+	if s.hello == helloHTTP && errors.Is(err, os.ErrDeadlineExceeded) {
+		return errNoPage
+	}
 	return err
 }

@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/paws360/pawskind/api/v1alpha1"
+	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/project"
 	"github.com/paws360/pawskind/internal/host/render"
 )
@@ -34,6 +36,38 @@ func TestReach_RequiresAnswer(t *testing.T) {
 	require.ErrorContains(t, err, "ERR_NET_002")
 	require.ErrorContains(t, err, "PostgreSQL is healthy but does not answer on this host at "+closing)
 	require.NotContains(t, err.Error(), "Redis")
+	require.False(t, LacksOnlyPages(err))
+}
+
+func TestPublishedDatabases_AreAtThePortsOfTheLastStart(t *testing.T) {
+	env := render.Default()
+	env.Spec.Postgres.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePortPostgres}
+	env.Spec.Redis.Expose = &v1alpha1.ExposeSpec{NodePort: cluster.NodePortRedis}
+	now := cluster.Publishing{Bind: "0.0.0.0", Ports: []cluster.PortMapping{
+		{Host: 15432, Node: cluster.NodePortPostgres}, {Host: 8080, Node: cluster.NodePort(8080)},
+	}}
+	require.Equal(t, []Published{{Name: "PostgreSQL", Address: "127.0.0.1:15432", hello: helloPostgres}},
+		PublishedDatabases(env, now))
+	require.Empty(t, PublishedDatabases(env, cluster.Publishing{}))
+}
+
+func TestReach_WaitsForASlowPage(t *testing.T) {
+	slow := listen(t, func(conn net.Conn) {
+		_, _ = conn.Read(make([]byte, len(helloHTTP)))
+		_ = conn.SetDeadline(time.Now().Add(reachTimeout + time.Second))
+		_, _ = conn.Read(make([]byte, 1)) // works on the page until then, or until the client leaves
+		_ = conn.SetDeadline(time.Time{})
+		_, _ = conn.Write([]byte("HTTP/1.0 200 OK"))
+	})
+	reach := func(limit time.Duration) error {
+		ctx, cancel := context.WithTimeout(t.Context(), limit)
+		defer cancel()
+		return Reach(ctx, []Published{{Name: "web", Address: slow, hello: helloHTTP}})
+	}
+	err := reach(time.Second)
+	require.True(t, LacksOnlyPages(err), err)
+	require.ErrorContains(t, err, "pawskind logs web")
+	require.NoError(t, reach(time.Minute))
 }
 
 // Another program can get the traffic of a port, for example by a forwarding rule that a deleted container has left.

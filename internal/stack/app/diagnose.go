@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/paws360/pawskind/api/v1alpha1"
@@ -44,6 +45,14 @@ var httpError = regexp.MustCompile(`(?i)\b(error:?|HTTP/[\d.]+) [45]\d\d\b`)
 // Answers reports whether the app answers its health check, with an error status.
 func (s Symptoms) Answers() bool { return httpError.MatchString(s.Check) }
 
+// SilentCheck stands for the output of a health check that has none, such as curl -sf.
+const SilentCheck = "it prints nothing"
+
+// MayAnswer reports whether an error status can be why the app's health check fails.
+func (s Symptoms) MayAnswer() bool {
+	return s.Answers() || len(s.Listening) > 0 && strings.HasSuffix(s.Check, SilentCheck)
+}
+
 // noProgram matches what shells and the container runtime print for a program that does not exist.
 var noProgram = regexp.MustCompile(`: (command )?not found$|executable file not found`)
 
@@ -63,6 +72,8 @@ type Project struct {
 	// Place returns the line of the Compose file where a key of the app's service contains the text, such as
 	// compose.yml:12. Without that text it is the line of the key, and "" if there is neither.
 	Place func(key, text string) string
+	// Services are the names of all apps and services in the files, also of those that were left out.
+	Services []string
 	// Migration is the command of the app's framework that creates its tables.
 	Migration string
 	// SQL is set if the app has migrations for pawskind db migrate.
@@ -145,7 +156,7 @@ func Silent(app v1alpha1.AppSpec, listening []int) bool {
 // Serves reports whether a ready app is known to accept requests. A service of a Compose file is ready once it runs.
 func Serves(app v1alpha1.AppSpec, listening []int) bool {
 	if app.Container == nil {
-		return true
+		return app.Health.Path != HealthProcess
 	}
 	return slices.ContainsFunc(listening, func(port int) bool {
 		return port == int(app.Port) || app.Port == 0 && !slices.Contains(debugPorts, port)

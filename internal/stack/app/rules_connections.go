@@ -105,6 +105,11 @@ func (s subject) unresolved(host string) advice {
 		return advice{cause: cause, remedy: "check the name and the connection to the internet", passes: true}
 	case known || s.Hosts == nil:
 		return advice{cause: cause, remedy: "see whether the service runs: pawskind health", passes: true}
+	case slices.Contains(s.Services, host):
+		return advice{
+			cause:  fmt.Sprintf("it needs %s, which is not in the environment", host),
+			remedy: "run pawskind up, which starts it or says why it is left out",
+		}
 	}
 	const most = 6
 	var names []string

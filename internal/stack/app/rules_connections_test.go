@@ -47,13 +47,20 @@ func TestConnectionRules_OnLocalhost(t *testing.T) {
 
 func TestConnectionRules_WithUnknownNames(t *testing.T) {
 	s := Symptoms{
-		Hosts:   []Host{{"db", 5432}, {"redis", 6379}},
-		Project: Project{Place: places(map[string]string{"reids": "compose.yml:12", "5430": "compose.yml:13"})},
+		Hosts: []Host{{"db", 5432}, {"redis", 6379}},
+		Project: Project{
+			Place:    places(map[string]string{"reids": "compose.yml:12", "5430": "compose.yml:13"}),
+			Services: []string{"db", "redis", "minio"},
+		},
 	}
 	const reids = "no service has the name reids: use one of db, redis in compose.yml:12"
 	cases := map[string]ruleCase{
 		"a known name": {
 			"getaddrinfo EAI_AGAIN redis", "the host name redis has no address: see whether the service runs: pawskind health",
+		},
+		"a service that was left out": {
+			"getaddrinfo ENOTFOUND minio",
+			"it needs minio, which is not in the environment: run pawskind up, which starts it or says why it is left out",
 		},
 		"a name of the internet": {
 			"getaddrinfo ENOTFOUND api.example.com",

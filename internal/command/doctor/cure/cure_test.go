@@ -73,7 +73,6 @@ func TestPort_PublishesItWherePagesCallIt(t *testing.T) {
 func TestCheck_ReplacesOnlyThePage(t *testing.T) {
 	a := finding("api", app.TopicCheck, "")
 	a.Check = []string{"/bin/sh", "-c", "curl -f http://localhost:8080/api/health || exit 1"}
-	require.Equal(t, "/api/health", CheckedPage(a.Check))
 	remedy, lines := cured(Project{Apps: []App{a}})
 	require.Equal(t, "look yourself", remedy, "no other page is known")
 	require.Empty(t, lines)
@@ -81,7 +80,6 @@ func TestCheck_ReplacesOnlyThePage(t *testing.T) {
 	a.Page = "/up"
 	_, lines = cured(Project{Apps: []App{a}})
 	require.Contains(t, lines, "healthcheck: curl -f http://localhost:8080/up || exit 1\n")
-	require.Empty(t, CheckedPage([]string{"pg_isready"}))
 
 	seen := app.Symptoms{Check: "/bin/sh: 1: curl: not found"}
 	require.False(t, seen.CannotCheck(), "it may be installing curl")
@@ -162,4 +160,12 @@ func TestReadFiles_LeavesOutTestsBuildsAndLinks(t *testing.T) {
 	require.NoError(t, os.Symlink("db/schema.sql", filepath.Join(root, "link.sql")))
 	confined.Add(root)
 	require.Equal(t, []File{{"db/schema.sql", "text"}, {"src/app.ts", "text"}}, ReadFiles(root))
+}
+
+func TestCheckedPage_HasThePortOfTheCheck(t *testing.T) {
+	port, page := CheckedPage([]string{"sh", "-c", "curl -sf http://localhost:8081/actuator/health || exit 1"})
+	require.Equal(t, 8081, port)
+	require.Equal(t, "/actuator/health", page)
+	_, page = CheckedPage([]string{"pg_isready"})
+	require.Empty(t, page)
 }

@@ -1,7 +1,9 @@
 package cure
 
 import (
+	"cmp"
 	"fmt"
+	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
@@ -56,9 +58,14 @@ var (
 	checkURL = regexp.MustCompile(`(https?://[^/\s'"]+)(/[^\s'"|;&)]*)`)
 )
 
-// CheckedPage returns the path that a health check requests, or "".
-func CheckedPage(check []string) string {
-	return append(checkURL.FindStringSubmatch(commandLine(check)), "", "", "")[2]
+// CheckedPage returns the port and the path that a health check requests. The path is empty if they are not known.
+func CheckedPage(check []string) (port int, page string) {
+	address, err := url.Parse(checkURL.FindString(commandLine(check)))
+	if err != nil || address.Scheme != "http" {
+		return 0, ""
+	}
+	port, _ = strconv.Atoi(cmp.Or(address.Port(), "80"))
+	return port, address.RequestURI()
 }
 
 // check cures a health check that needs a program or a page that the app does not have.
