@@ -174,6 +174,7 @@ func TestUp_DryRunNeedsNoCluster(t *testing.T) {
 	app := New(&UI{Out: &out, Err: &notes, Format: Text}, config, "")
 	require.NoError(t, app.Up(t.Context(), UpOptions{DryRun: true}))
 	require.Contains(t, out.String(), "kind: PawsEnvironment")
+	require.Regexp(t, `(?m)^# Server of \w+: PostgreSQL 1\d from .+\n# Server of \w+: Redis`, out.String())
 	require.Contains(t, out.String(), "# Variables of backend: DB_PASSWORD")
 	require.Contains(t, notes.String(), "MAIL_KEY has no value")
 	require.Regexp(t,

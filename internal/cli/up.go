@@ -105,6 +105,9 @@ func (ui *UI) showPreview(preview *up.Preview) error {
 		}
 		_, _ = out.Write(preview.YAML)
 		comment := func(format string, args ...any) { _, _ = fmt.Fprintln(out, logs.Plain(fmt.Sprintf(format, args...))) }
+		for _, server := range preview.Servers {
+			comment("# Server of %s: %s from %s", server.Service, server.Product, server.From)
+		}
 		for _, app := range slices.Sorted(maps.Keys(preview.Variables)) {
 			comment("# Variables of %s: %s", app, strings.Join(preview.Variables[app], ", "))
 		}

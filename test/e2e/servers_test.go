@@ -177,10 +177,14 @@ func TestOwnImages_GetTheDataOnlyByAnUpgrade(t *testing.T) {
 
 	s.write("pawskind.yaml", "name: pawskind-e2e-servers\ncompose: compose.yaml\nports: auto\n")
 	s.write("Dockerfile", "FROM "+built.Official(t, built.ExtendedPostgres)+"\n")
-	s.write("compose.yaml", "services:\n  db:\n    build: .\n    volumes: [/var/lib/postgresql/data]\n"+
-		"    environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: a}\n")
+	const compose = "services:\n  db:\n    build: .\n    volumes: [/var/lib/postgresql/data]\n" +
+		"    environment: {POSTGRES_USER: shop, POSTGRES_PASSWORD: a}\n"
+	s.write("compose.yaml", compose)
 	s.run("up")
 	require.Empty(t, s.sql("SELECT name FROM pg_available_extensions WHERE name = 'hll'"))
+	require.Contains(t, s.run("up", "--dry-run").all(), "db lacks")
+	s.write("compose.yaml", compose+"    command: -c shared_preload_libraries=pg_cron -c cron.database_name=shop\n")
+	require.Regexp(t, "loads the library pg_cron.*pawskind upgrade postgres --image", s.try("up").all())
 	s.follow("db lacks", "upgrade postgres --image")
 	s.sql("CREATE EXTENSION hll; CREATE EXTENSION pg_cron; CREATE TABLE orders AS SELECT hll_empty() AS seen")
 	s.sql("SELECT cron.schedule('nightly', '0 3 * * *', 'SELECT 1')")

@@ -12,6 +12,7 @@ import (
 	"github.com/paws360/pawskind/internal/command/backup/scratch"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/datadir"
+	"github.com/paws360/pawskind/internal/host/engine"
 	"github.com/paws360/pawskind/internal/host/images"
 	"github.com/paws360/pawskind/internal/host/images/servers"
 	"github.com/paws360/pawskind/internal/host/progress"
@@ -104,7 +105,13 @@ func (k Keeper) serverImage(ctx context.Context, plan render.ServerPlan) (scratc
 		return scratch.Image{}, k.Config.NoSource()
 	}
 	server, err := servers.Ensure(ctx, servers.NewBuilder(k.Config, e, k.Progress, consent.Grant{}), plan.OnlySaved())
-	return scratch.Image{Engine: e, Ref: server.Ref, Project: k.Config.Local(), Extensions: plan.Settings}, err
+	return k.imageOf(e, server, plan), err
+}
+
+// imageOf returns the image of a server, with those settings of a plan that it can start with.
+func (k Keeper) imageOf(e *engine.Engine, server render.Server, plan render.ServerPlan) scratch.Image {
+	settings, _ := server.Loadable(plan.Settings)
+	return scratch.Image{Engine: e, Ref: server.Ref, Project: k.Config.Local(), Extensions: settings}
 }
 
 // newPostgres starts an empty server like the environment's, or the one that is rehearsed.
@@ -118,7 +125,8 @@ func (k Keeper) newPostgres(ctx context.Context) (*scratch.Postgres, error) {
 		return nil, err
 	}
 	if k.verifier != nil {
-		image.Ref = k.verifier.Ref
+		plan, _ := render.PlanNewServers(k.Config, env, "")
+		image = k.imageOf(image.Engine, *k.verifier, plan)
 	}
 	return scratch.NewPostgres(ctx, image, patroni.Locale(env.Spec.Postgres))
 }

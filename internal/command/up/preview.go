@@ -21,6 +21,8 @@ type Preview struct {
 	Environment map[string]any `json:"environment"`
 	// Variables are the names of each app's variables.
 	Variables map[string][]string `json:"variables"`
+	// Servers are those of PostgreSQL and Redis, which the environment does not name.
+	Servers []Server `json:"servers"`
 	// InitScripts fill a new database, in this order.
 	InitScripts []string `json:"initScripts,omitempty"`
 	// Addresses are those of the services on this machine.
@@ -34,6 +36,15 @@ type Preview struct {
 	Services []Service `json:"-"`
 	// YAML is the text of the environment.
 	YAML []byte `json:"-"`
+}
+
+// Server is the server of a highly available database.
+type Server struct {
+	Service string `json:"service"`
+	// Product has the version, as far as that is known without the image.
+	Product string `json:"product"`
+	// From is an image, a Dockerfile, or pawskind's packages.
+	From string `json:"from"`
 }
 
 // NewPreview returns what a start would run. It needs neither a cluster nor a container engine, and writes nothing.
@@ -55,6 +66,10 @@ func NewPreview(ctx context.Context, w *workspace.Workspace) (*Preview, error) {
 	p := &Preview{Variables: map[string][]string{}, Notes: stack.Notes, Addresses: w.Addresses(env), YAML: text}
 	p.Notes = append(consent.NotRead(w.Config.Refused), p.Notes...)
 	p.Wants, p.Services = consent.Of(w.Config, env), servicesOf(w.Config, shown)
+	postgres, redis := render.PlanServers(w.Config, env, w.Config.ClusterData())
+	for _, plan := range []render.ServerPlan{postgres, redis} {
+		p.Servers = append(p.Servers, Server{plan.Service, plan.Title(), plan.Source()})
+	}
 	if stack.Postgres != nil {
 		for _, script := range stack.Postgres.InitScripts {
 			p.InitScripts = append(p.InitScripts, project.Relative(script))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,11 +47,30 @@ func (s Server) Continues(earlier Server) bool {
 		(now.Product == serverimage.PostgreSQL || now.Minor() >= then.Minor()) // Redis cannot read newer files
 }
 
+// Loadable returns settings without the libraries that the server lacks, and the names of these.
+func (s Server) Loadable(settings map[string]string) (kept map[string]string, missing []string) {
+	var found []string
+	for name := range strings.SplitSeq(settings[Preload], ",") {
+		switch name = strings.TrimSuffix(strings.TrimSpace(name), ".so"); {
+		case slices.Contains(s.Facts.Libraries, name):
+			found = append(found, name)
+		case name != "":
+			missing = append(missing, name)
+		}
+	}
+	if kept = maps.Clone(settings); len(missing) > 0 {
+		kept[Preload] = strings.Join(found, ",")
+	}
+	return kept, missing
+}
+
 // ServerPlan says which server a database gets.
 type ServerPlan struct {
 	// Service is the database's name for a user. Asked is what the project names.
 	Service string
 	Asked   project.Server
+	// Image is the one in the spec, which runs as it is. It is usually empty.
+	Image string
 	// Own is the project's image, if it is tried.
 	Own *project.App
 	// Packages run if the project's image does not.
@@ -92,6 +112,8 @@ func (p ServerPlan) product() []string {
 // Source returns where the server comes from, for a user.
 func (p ServerPlan) Source() string {
 	switch {
+	case p.Image != "":
+		return p.Image
 	case p.Own != nil:
 		return p.Asked.Source
 	case p.Saved != nil && p.Saved.Source != "":
@@ -102,9 +124,9 @@ func (p ServerPlan) Source() string {
 
 const packagesSource = "pawskind's packages"
 
-// OnlySaved returns the plan for the server that the existing data has.
+// OnlySaved returns the plan for the server that the existing data has. The project's settings can be for another one.
 func (p ServerPlan) OnlySaved() ServerPlan {
-	p.Own, p.Asked.Needs = nil, ""
+	p.Own, p.Asked.Needs, p.Settings = nil, "", nil
 	return p
 }
 
@@ -144,7 +166,7 @@ func SpecVersion(c *project.Config) string {
 func planPostgres(db *project.Database, spec v1alpha1.PostgresSpec, saved *Server) ServerPlan {
 	db = cmp.Or(db, &project.Database{})
 	p := ServerPlan{
-		Service: cmp.Or(db.Service, "postgres"), Version: spec.Version, Saved: saved,
+		Service: cmp.Or(db.Service, "postgres"), Version: spec.Version, Saved: saved, Image: spec.Image,
 		Packages: images.PostgresPackages(cmp.Or(PostgresVersion(spec.Version), images.DefaultPostgres), db.PostGIS),
 	}
 	if spec.Image != "" {
@@ -164,7 +186,7 @@ func planPostgres(db *project.Database, spec v1alpha1.PostgresSpec, saved *Serve
 
 func planRedis(db *project.Database, spec v1alpha1.RedisSpec, saved *Server) ServerPlan {
 	db = cmp.Or(db, &project.Database{})
-	p := ServerPlan{Service: cmp.Or(db.Service, "redis"), Packages: images.DefaultRedis, Saved: saved}
+	p := ServerPlan{Service: cmp.Or(db.Service, "redis"), Packages: images.DefaultRedis, Saved: saved, Image: spec.Image}
 	if spec.Image != "" {
 		return p
 	}

@@ -75,7 +75,7 @@ func withEntry(text, entry string) string {
 
 // includeSettings makes new data read the settings of whichever image runs it. Those of Patroni override them.
 func includeSettings(facts Facts) error {
-	if err := os.WriteFile(SettingsFile, []byte(PostgresSettings(facts.Settings)), 0o644); err != nil {
+	if err := os.WriteFile(SettingsFile, []byte(PostgresSettings(memberSettings(facts))), 0o644); err != nil {
 		return err
 	}
 	share, _ := postgresFolders(facts.Program)
@@ -85,6 +85,17 @@ func includeSettings(facts Facts) error {
 	}
 	_, err = fmt.Fprintf(sample, "\ninclude_if_exists = '%s'\n", SettingsFile)
 	return errors.Join(err, sample.Close())
+}
+
+// memberSettings returns the image's settings for a member. By default, pg_cron connects to localhost without a
+// password, which the official image allows and a member does not.
+func memberSettings(facts Facts) map[string]string {
+	settings := map[string]string{}
+	maps.Copy(settings, facts.Settings)
+	if slices.Contains(facts.Libraries, "pg_cron") {
+		settings["cron.use_background_workers"] = "on"
+	}
+	return settings
 }
 
 // PostgresSettings returns settings as lines of postgresql.conf.

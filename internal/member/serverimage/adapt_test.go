@@ -27,3 +27,8 @@ func TestFacts_HaveTheNumbersOfAVersion(t *testing.T) {
 	require.Equal(t, 4, Facts{Version: "7.4.1"}.Minor())
 	require.Zero(t, Facts{}.Minor())
 }
+
+func TestMemberSettings_LetCronRunWithoutALogin(t *testing.T) {
+	require.Empty(t, memberSettings(Facts{Libraries: []string{"vector"}}))
+	require.Equal(t, "on", memberSettings(Facts{Libraries: []string{"pg_cron"}})["cron.use_background_workers"])
+}

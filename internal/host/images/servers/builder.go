@@ -65,7 +65,8 @@ func (b *Builder) Own(ctx context.Context, plan render.ServerPlan) (render.Serve
 
 // Again implements Maker.
 func (b *Builder) Again(ctx context.Context, plan render.ServerPlan, s render.Server) (render.Server, error) {
-	image := images.HighlyAvailable("servers/"+b.config.Project+"-"+component(plan), s.Request)
+	// No project has an underscore in its name, so none takes this image for an outdated one of its apps.
+	image := images.HighlyAvailable(b.config.Project+"_servers/"+component(plan), s.Request)
 	image.Args[images.ServerArgument] = s.Base
 	ref, err := images.Ref(b.config.Source, image)
 	if err == nil && !b.own.Engine.HasImage(ctx, ref) {

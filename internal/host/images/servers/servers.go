@@ -137,18 +137,16 @@ func checkVersion(plan render.ServerPlan, s render.Server) error {
 
 // checkLibraries returns an error for a library without which PostgreSQL would not start.
 func checkLibraries(plan render.ServerPlan, s render.Server) error {
-	for name := range strings.SplitSeq(plan.Settings[render.Preload], ",") {
-		name = strings.TrimSuffix(strings.TrimSpace(name), ".so")
-		if name != "" && !slices.Contains(s.Facts.Libraries, name) {
-			next := "Name an image that has it in the Compose file, or take it out of shared_preload_libraries"
-			if s.Packages != "" && plan.Asked.Image != nil && plan.Saved != nil {
-				next = "Move the data to the project's image: pawskind upgrade postgres --image"
-			}
-			return problem.New(problem.ImageUnavailable, "%s loads the library %s, which %s lacks", plan.Service, name, s).
-				Do("%s", next)
-		}
+	_, missing := s.Loadable(plan.Settings)
+	if len(missing) == 0 {
+		return nil
 	}
-	return nil
+	next := "Name an image that has it in the Compose file, or take it out of shared_preload_libraries"
+	if s.Source != plan.Asked.Source && plan.Asked.Image != nil && plan.Saved != nil {
+		next = "Move the data to the project's image: pawskind upgrade postgres --image"
+	}
+	return problem.New(problem.ImageUnavailable, "%s loads the library %s, which %s lacks", plan.Service, missing[0], s).
+		Do("%s", next)
 }
 
 // needsImage returns the error of a server that nothing can stand in for.
