@@ -177,5 +177,8 @@ func (a *App) SnapshotSwitch(ctx context.Context) error {
 		return err
 	}
 	a.Note("If the branch has other services or images: pawskind up")
-	return result.Judge(ctx, a.Workspace, false)
+	if err := result.Judge(ctx, a.Workspace, false); err != nil {
+		return err
+	}
+	return snapshot.AwaitPorts(ctx, a.Workspace)
 }

@@ -107,7 +107,7 @@ func requireSmall(t *testing.T, later, earlier string) {
 // Each git branch keeps its own data.
 func TestSnapshot_FollowsTheBranch(t *testing.T) {
 	in(t, alone, "data")
-	git := func(arguments ...string) {
+	git := func(arguments ...string) string {
 		t.Helper()
 		author := []string{"-c", "user.name=a", "-c", "user.email=a@example.org"}
 		command := exec.Command("git", append(author, arguments...)...)
@@ -115,6 +115,7 @@ func TestSnapshot_FollowsTheBranch(t *testing.T) {
 		output, err := command.CombinedOutput()
 		require.NoError(t, err, string(output))
 		t.Logf("git %s: %s", arguments[0], output)
+		return string(output)
 	}
 	git("init", "--quiet", "--initial-branch=main")
 	t.Cleanup(func() { require.NoError(t, os.RemoveAll(filepath.Join(home, ".git"))) })
@@ -137,7 +138,10 @@ func TestSnapshot_FollowsTheBranch(t *testing.T) {
 	require.True(t, has())
 	git("checkout", "--quiet", "main")
 	ok(t, "snapshot", "save", "of-main")
-	git("checkout", "--quiet", "feature")
+	engineDoes(t, "pause", cluster.Publisher(clusterName))
+	withoutPorts := git("checkout", "--quiet", "feature")
+	engineDoes(t, "unpause", cluster.Publisher(clusterName))
+	require.Contains(t, withoutPorts, "PostgreSQL is healthy but does not answer on this host")
 	ok(t, "snapshot", "restore", "of-main", "--yes")
 	require.False(t, has())
 	_, err = database(t).Exec(t.Context(), "CREATE TABLE of_feature (n int)")

@@ -72,7 +72,7 @@ func (k Keeper) savePresent(ctx context.Context, store snapshot.Keeper, roles []
 		return "", err
 	}
 	present.Bytes = 0 // so that it is not the one to restore if the user names none
-	if present, err = store.Rename(ctx, present, snapshotstore.BeforeRestore(time.Now())); err != nil {
+	if present, err = store.Rename(ctx, present, store.Store().BeforeRestore(time.Now())); err != nil {
 		return "", err
 	}
 	return present.Name, nil

@@ -2,10 +2,12 @@ package snapshot
 
 import (
 	"context"
+	"time"
 
 	"github.com/paws360/pawskind/internal/host/cluster"
 	"github.com/paws360/pawskind/internal/host/consent"
 	"github.com/paws360/pawskind/internal/host/githook"
+	"github.com/paws360/pawskind/internal/host/kube"
 	"github.com/paws360/pawskind/internal/host/workspace"
 	"github.com/paws360/pawskind/internal/problem"
 )
@@ -57,4 +59,22 @@ func FollowBranch(ctx context.Context, w *workspace.Workspace, user workspace.Us
 		user.Done("The present data is saved for %s, too.", owner)
 	}
 	return exchanged, err
+}
+
+const portsTimeout = 10 * time.Second
+
+// AwaitPorts waits until the healthy databases answer on the host. After an exchange, that can be a moment later.
+func AwaitPorts(ctx context.Context, w *workspace.Workspace) error {
+	c, _, err := w.OwnCluster(ctx)
+	if err != nil {
+		return err
+	}
+	env, err := w.Environment(ctx)
+	if err != nil {
+		return err
+	}
+	databases := kube.PublishedDatabases(env, c.Published(ctx))
+	ctx, cancel := context.WithTimeout(ctx, portsTimeout)
+	defer cancel()
+	return kube.Reach(ctx, databases)
 }

@@ -74,7 +74,7 @@ func withSnapshots(t *testing.T, names ...string) Keeper {
 }
 
 func TestFind_TakesTheNewestThatTheUserSaved(t *testing.T) {
-	one, err := withSnapshots(t, "old", "new", snapshotstore.BeforeRestore(time.Now())).Find("")
+	one, err := withSnapshots(t, "old", "new", "before-restore-1").Find("")
 	require.NoError(t, err)
 	require.Equal(t, "new", one.Name)
 }
@@ -105,7 +105,7 @@ func TestRestore_ChangesNothingWithoutConsent(t *testing.T) {
 }
 
 func TestUndo_RefusesALinkOfARepository(t *testing.T) {
-	name := snapshotstore.BeforeRestore(time.Now())
+	name := "before-restore-1"
 	k := withSnapshots(t, name)
 	volume := filepath.Join(k.Store().Data(name), "shop/data-a")
 	require.NoError(t, os.MkdirAll(volume, 0o755))
@@ -151,6 +151,31 @@ func TestReplace_KeepsTheDataThatARolledBackDrillReplaces(t *testing.T) {
 	require.NoError(t, k.Store().DeleteRolledBack(t.Context(), place))
 	require.NoDirExists(t, k.Store().Path("during-drill-1"))
 	require.FileExists(t, k.Store().Data(kept)+"/shop/data-a/present")
+}
+
+// A script goes back in the second in which the restore before it has named its snapshot.
+func TestReplace_LeavesASnapshotOfTheSameSecondAlone(t *testing.T) {
+	enginetest.New(t, "docker", `info*) echo '{"ServerVersion": "28.1.0"}' ;;
+		'image ls'*) echo redis:1 ;;`)
+	k := withSnapshots(t)
+	var names []string
+	began := time.Now()
+	for second := range 60 {
+		name := began.Add(time.Duration(second) * time.Second).Format("before-restore-2006-01-02-150405")
+		require.NoError(t, os.CopyFS(k.Store().Data(name), fstest.MapFS{datadir.Mark: {}, "shop/data-a/before": {}}))
+		require.NoError(t, k.describe(name))
+		names = append(names, name)
+	}
+	require.NoError(t, os.CopyFS(k.Config.ClusterData(), fstest.MapFS{datadir.Mark: {}, "shop/data-a/present": {}}))
+	require.NoError(t, os.WriteFile(k.Config.SecretsFile(), []byte("A=1\n"), 0o600))
+	one, err := k.Find(names[0])
+	require.NoError(t, err)
+	kept, err := k.Replace(t.Context(), one, render.Default(), false, progress.New(io.Discard, progress.Style{}))
+	require.NoError(t, err)
+	require.FileExists(t, k.Store().Data(kept)+"/shop/data-a/present")
+	for _, name := range names {
+		require.FileExists(t, k.Store().Data(name)+"/shop/data-a/before")
+	}
 }
 
 // The next start reads the note of a drill that was killed. Its proof tells which data the snapshot has.

@@ -57,7 +57,7 @@ func (k Keeper) Replace(
 	if err != nil {
 		return "", err
 	}
-	name := snapshotstore.BeforeRestore(time.Now())
+	name := k.Store().BeforeRestore(time.Now())
 	discard := func() error { return k.Remove(ctx, name) }
 	switch moves := move && !one.Saved() && datadir.HasData(k.Config.ClusterData()); {
 	case moves && one.RolledBack(): // the next drill would delete the present data under that name
@@ -127,7 +127,7 @@ func (k Keeper) keepReplaced(ctx context.Context, name string) (string, error) {
 	if (snapshotstore.Snapshot{Name: name}).Undoes() {
 		return name, nil
 	}
-	kept := snapshotstore.BeforeRestore(time.Now())
+	kept := k.Store().BeforeRestore(time.Now())
 	return kept, k.rename(ctx, name, kept)
 }
 

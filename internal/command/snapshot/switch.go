@@ -140,7 +140,7 @@ func (k Keeper) rename(ctx context.Context, from, to string) error {
 	}
 	store, now := k.Store(), time.Now()
 	if _, err := os.Stat(store.Path(to)); err == nil {
-		aside := snapshotstore.BeforeRestore(now) + "-" + to // the other one can be of the same second
+		aside := store.BeforeRestore(now) + "-" + to // the other one can be of the same second
 		if err := errors.Join(store.Complete(snapshotstore.Snapshot{Name: aside, Time: now.UTC()}, to),
 			place.Rename(ctx, store.Path(to), store.Path(aside))); err != nil {
 			return err

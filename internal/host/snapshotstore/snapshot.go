@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -29,9 +30,6 @@ type Snapshot struct {
 }
 
 const beforeRestore = "before-restore-"
-
-// BeforeRestore returns the name of the snapshot that gets the data which a restore replaces.
-func BeforeRestore(now time.Time) string { return beforeRestore + now.Format("2006-01-02-150405") }
 
 // duringDrill begins the name of the snapshot with the data that drill app has rolled back.
 const duringDrill = "during-drill-"
@@ -78,6 +76,17 @@ func (s Store) Path(name string) string { return filepath.Join(s.Folder, name) }
 
 // Data returns the folder with the data of a snapshot.
 func (s Store) Data(name string) string { return filepath.Join(s.Path(name), "data") }
+
+// BeforeRestore returns an unused name for the snapshot that gets the data which a restore replaces. The time alone is
+// not enough: the restore before it can have named its snapshot in the same second.
+func (s Store) BeforeRestore(now time.Time) string {
+	first := beforeRestore + now.Format("2006-01-02-150405")
+	for name, next := first, 2; ; name, next = fmt.Sprintf("%s-%d", first, next), next+1 {
+		if _, err := os.Lstat(s.Path(name)); err != nil {
+			return name
+		}
+	}
+}
 
 // Temporary is the name of a snapshot from which a backup is made. It is not listed.
 const Temporary = ".backup"
