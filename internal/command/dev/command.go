@@ -14,25 +14,6 @@ import (
 	"github.com/paws360/pawskind/internal/stack/pods"
 )
 
-// Kinds of sources that can run on the developer's machine.
-const (
-	KindNode = "node" // also Next.js
-	KindJava = "java" // Spring Boot with Maven
-)
-
-// KindOf returns how an app's sources run, or an empty string if only its image can.
-func KindOf(folder string) string {
-	switch {
-	case folder == "":
-		return ""
-	case confined.Exists(folder, "package.json"):
-		return KindNode
-	case confined.Exists(folder, "pom.xml") && confined.Exists(folder, "src/main/java"):
-		return KindJava
-	}
-	return ""
-}
-
 // NodeCommand returns the command that runs a Node.js project for development: its script dev or start.
 func NodeCommand(folder string) ([]string, error) {
 	content, err := confined.ReadFile(filepath.Join(folder, "package.json"))

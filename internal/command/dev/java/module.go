@@ -61,7 +61,7 @@ func Prepare(ctx context.Context, folder, cache string) (Module, error) {
 		return m, err
 	}
 	sum := sha256.Sum256(append([]byte(folder), pom...))
-	known := filepath.Join(cache, hex.EncodeToString(sum[:8])+".classpath")
+	known := filepath.Join(cache, hex.EncodeToString(sum[:8])+".libraries")
 	if content, err := confined.ReadData(known); err == nil && confined.Exists(m.Classes()) {
 		m.Classpath = string(content)
 		return m, nil
@@ -90,7 +90,7 @@ func (m Module) libraries(ctx context.Context, pom []byte, file string) (string,
 	}
 	var libraries []string
 	for _, scope := range scopes {
-		err := m.maven(ctx, "compile", "dependency:build-classpath", "-Dmdep.outputFile="+file, "-Dmdep.includeScope="+scope)
+		err := m.maven(ctx, "compile", "dependency:build-classpath", "-Dmdep.outputFile="+file, "-DincludeScope="+scope)
 		if err != nil {
 			return "", err
 		}

@@ -1,7 +1,9 @@
 package java
 
 import (
+	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -23,4 +25,27 @@ func TestMaven_AcceptsTheProjectsGarbageCollector(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(m.Folder, "mvnw"), []byte(script), 0o755))
 		require.NoError(t, m.maven(t.Context(), "compile"), collector)
 	}
+}
+
+// Spring Boot configures what it finds: with Spring Security of the tests, each request would need a login.
+func TestLibraries_LeaveOutThoseOfTests(t *testing.T) {
+	m := Module{Folder: t.TempDir(), home: jvm.Home()}
+	if _, err := exec.LookPath("mvn"); err != nil || m.home == "" {
+		need.Missing(t, "there is no Maven or no JDK")
+	}
+	dependency := func(group, name, version, scope string) string {
+		return fmt.Sprintf("<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>"+
+			"<scope>%s</scope></dependency>", group, name, version, scope)
+	}
+	pom := []byte("<project><modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>a</artifactId>" +
+		"<version>1</version><dependencies>" +
+		dependency("org.slf4j", "slf4j-api", "2.0.17", "runtime") +
+		dependency("jakarta.annotation", "jakarta.annotation-api", "2.1.1", "provided") +
+		dependency("org.opentest4j", "opentest4j", "1.3.0", "test") + "</dependencies></project>")
+	require.NoError(t, os.WriteFile(filepath.Join(m.Folder, "pom.xml"), pom, 0o644))
+	classpath, err := m.libraries(t.Context(), pom, filepath.Join(m.Folder, "classpath"))
+	require.NoError(t, err)
+	require.Contains(t, classpath, "slf4j-api")
+	require.Contains(t, classpath, "jakarta.annotation-api")
+	require.NotContains(t, classpath, "opentest4j")
 }

@@ -34,7 +34,7 @@ func selectApps(stack project.Stack, o Options) ([]App, error) {
 		if app.Once || len(o.Apps) > 0 && !slices.Contains(o.Apps, app.Name) {
 			continue
 		}
-		kind := dev.KindOf(app.Path)
+		kind := dev.KindOf(app)
 		if kind == "" && len(o.Command) == 0 {
 			if len(o.Apps) > 0 {
 				return nil, problem.New(problem.NoApplication, "%s is neither a Node.js project nor a Maven module", app.Name).
