@@ -127,6 +127,8 @@ func (r *Run) awaitStreak(
 		}
 		if failure.Status != 0 {
 			wait.shorten(firstAnswer)
+		} else if wait.starting && !r.layout.app(failure.App).Restarts {
+			r.progress.Show(-1, "Waiting for %s. If it has ended, start it again", failure.App)
 		}
 		streak = nil
 		if refusals == 10 || wait.over(ctx) || sleep.For(ctx, pollInterval) != nil {
