@@ -1,0 +1,40 @@
+package docs
+
+import (
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// A file that git ignores exists for its author, and is missing from each clone.
+func TestLinks_LeadToFilesOfAClone(t *testing.T) {
+	out, err := exec.Command("git", "-C", root, "ls-files", "-co", "--exclude-standard", "-z").Output()
+	require.NoError(t, err)
+	files := strings.Split(string(out), "\x00")
+	link, checked := regexp.MustCompile(`\]\(([\w./-]+)[#)]`), 0
+	for _, page := range files {
+		if path.Ext(page) != ".md" || strings.Contains(page, "testdata/") {
+			continue
+		}
+		text, err := os.ReadFile(filepath.Join(root, page))
+		if os.IsNotExist(err) {
+			continue // deleted, but not committed yet
+		}
+		require.NoError(t, err)
+		for _, match := range link.FindAllSubmatch(text, -1) {
+			target := path.Join(path.Dir(page), string(match[1]))
+			found := slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file+"/", target+"/") })
+			assert.True(t, found, "%s links to %s", page, target)
+			checked++
+		}
+	}
+	require.NotZero(t, checked)
+}
