@@ -240,3 +240,44 @@ func TestDrill_TellsAJobFromItsRequestInOneProcess(t *testing.T) {
 	found := rig.Start(t, app).Drill(t, rig.Options{Kinds: []string{"lost-reply"}, Libraries: withoutAdvice()})
 	require.ElementsMatch(t, []string{"doubled blind-retry", "lost lost-job"}, findingsOf(found.Apps...))
 }
+
+// After its first error, this worker polls less often. It seems to rest while jobs wait. Its parcels have no mark.
+func TestDrill_CountsTheJobsOfAWorkerThatPauses(t *testing.T) {
+	slice.Of(t, "seeded")
+	t.Parallel()
+	const folder = "testdata/libraries/postgresql"
+	app, err := rig.ReadApp("late-worker", folder, folder+"/repeated-job")
+	require.NoError(t, err)
+	app, err = app.Patched(`- CREATE TABLE IF NOT EXISTS shipments (id text NOT NULL);
++ CREATE TABLE IF NOT EXISTS shipments (id text PRIMARY KEY);
++ CREATE TABLE IF NOT EXISTS parcels (id serial);
+...
+- db.execute("INSERT INTO shipments (id) VALUES (%s)", [order_id])
++ db.execute("INSERT INTO shipments (id) VALUES (%s) ON CONFLICT DO NOTHING", [order_id])
++ db.execute("INSERT INTO parcels DEFAULT VALUES")
+...
+  import time
++ interval = 0.02
+...
+- time.sleep(0.1)
++ time.sleep(interval)
+...
+- time.sleep(0.5)
++ time.sleep(1.5)
++ interval = 0.8
+`)
+	require.NoError(t, err)
+	options := rig.Options{Kinds: []string{"reset", "lost-reply"}, Libraries: withoutAdvice()}
+	require.Equal(t, []string{"doubled repeated-job"}, findingsOf(rig.Start(t, app).Drill(t, options).Apps...))
+
+	app, err = app.Patched(`- db.execute("DELETE FROM jobs WHERE id = %s", [job_id])
+...
+  db.execute("INSERT INTO parcels DEFAULT VALUES")
++ db.execute("DELETE FROM jobs WHERE id = %s", [job_id])
+...
+- time.sleep(1.5)
++ time.sleep(0.02)
+`)
+	require.NoError(t, err)
+	require.Equal(t, result.Passed, rig.Start(t, app).Drill(t, options).Verdict)
+}

@@ -182,6 +182,41 @@ func (t *trial) tallies() (list []tally) {
 	return list
 }
 
+// MayHaveJobs reports whether jobs whose commits are counted for an app can still be waiting. A worker that pauses
+// commits nothing either, so each poll must have found nothing since the last write or cut.
+func (b *Baseline) MayHaveJobs(group Group, app string, samples []Sample) bool {
+	if !slices.ContainsFunc(group.Chains, func(chain int) bool {
+		return slices.ContainsFunc(b.Chains[chain].Commits, func(c Commit) bool { return c.App == app && c.Job })
+	}) {
+		return false
+	}
+	users := slices.DeleteFunc(b.Users(), func(u User) bool { return !slices.Contains(group.Apps, u.App) })
+	from := len(samples)
+	for from > 0 && !b.isBusy(samples[from-1], users) {
+		from--
+	}
+	quiet := samples[from:max(from, len(samples)-1)] // the jobs of a poll in the last sample may not have begun
+	return slices.ContainsFunc(users, func(u User) bool {
+		sent := Sum(quiet, u).Statements
+		return slices.ContainsFunc(b.Habits[u].Polls, func(poll string) bool { return sent[poll] == 0 })
+	})
+}
+
+// isBusy reports whether one of some users was cut, or has committed a write that only requests lead to.
+func (b *Baseline) isBusy(s Sample, users []User) bool {
+	for _, u := range users {
+		if len(s.Uses[u].Cuts) > 0 {
+			return true
+		}
+		for name := range s.Uses[u].Writes {
+			if !slices.Contains(b.Habits[u].Unprompted, name) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // AwaitsJob reports whether a worker has yet to commit a write of the single rounds.
 func AwaitsJob(b *Baseline, r *Record) bool {
 	return slices.ContainsFunc((&trial{Baseline: b, Record: r}).tallies(), func(t tally) bool {

@@ -51,6 +51,9 @@ func (r *Run) tryAim(ctx context.Context, job task, group judge.Group) (*trial, 
 		return t, err
 	}
 	defer t.load.finish(0)
+	if err := r.awaitEarlierJobs(ctx, t); err != nil {
+		return nil, err
+	}
 	if err := r.whileAimed(job, func() error { return r.sendUntilCut(ctx, t) }); err != nil {
 		return nil, err
 	}
@@ -68,6 +71,16 @@ func (r *Run) tryAim(ctx context.Context, job task, group judge.Group) (*trial, 
 		return nil, err
 	}
 	return t, r.conclude(ctx, []*trial{t})
+}
+
+// awaitEarlierJobs waits until the jobs of earlier rounds are done, if a trial counts the commits of such jobs.
+func (r *Run) awaitEarlierJobs(ctx context.Context, t *trial) (err error) {
+	from, end := t.before-1, time.Now().Add(aimTimeout)
+	for err == nil && time.Now().Before(end) &&
+		r.baseline.MayHaveJobs(t.Group, t.Apps[0], r.observer.between(from, t.before)) {
+		t.before, err = r.observer.settle(ctx, t.Group.Apps)
+	}
+	return err
 }
 
 // whileAimed does something while the fault waits for its write.
@@ -136,6 +149,10 @@ func (r *Run) sendUntilCut(ctx context.Context, t *trial) (err error) {
 	}
 	for deadline := time.Now().Add(r.Limit + judge.QueueWait); err == nil && judge.AwaitsJob(&r.baseline, &t.Record) &&
 		time.Now().Before(deadline); {
+		settle()
+	}
+	for deadline := time.Now().Add(aimTimeout); err == nil && t.Single != nil && time.Now().Before(deadline) &&
+		r.baseline.MayHaveJobs(t.Group, t.Apps[0], t.During); { // a job can be repeated after a pause
 		settle()
 	}
 	for write, count := range r.countRows(ctx, t.Single) {
