@@ -131,14 +131,14 @@ const (
 )
 
 func (s Published) reach(ctx context.Context) error {
-	patience := reachTimeout
+	timeout := reachTimeout
 	for {
-		err := s.probe(ctx, patience)
+		err := s.probe(ctx, timeout)
 		if err == nil {
 			return nil
 		}
 		if errors.Is(err, errNoPage) {
-			patience *= 2
+			timeout *= 2
 		}
 		if sleep.For(ctx, reachPause) != nil {
 			return err
@@ -146,14 +146,14 @@ func (s Published) reach(ctx context.Context) error {
 	}
 }
 
-func (s Published) probe(ctx context.Context, patience time.Duration) error {
+func (s Published) probe(ctx context.Context, timeout time.Duration) error {
 	dialer := net.Dialer{Timeout: reachTimeout}
 	conn, err := dialer.DialContext(ctx, "tcp", s.Address)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = conn.Close() }()
-	if err := conn.SetDeadline(time.Now().Add(patience)); err != nil {
+	if err := conn.SetDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
 	socket := conn
