@@ -2,8 +2,8 @@ package migrations
 
 import (
 	"bufio"
+	"bytes"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,12 +18,13 @@ func startFlyway(t *testing.T) func(folder, url, schema string) string {
 	file := filepath.Join(t.TempDir(), "classpath")
 	resolved, err := exec.CommandContext(t.Context(), "mvn", "-B", "-q", "-f", "../apps/backend/pom.xml",
 		"dependency:build-classpath", "-Dmdep.outputFile="+file,
-		"-DincludeGroupIds=org.flywaydb,org.postgresql,com.fasterxml.jackson").CombinedOutput()
+		"-DincludeGroupIds=org.flywaydb,org.postgresql,com.fasterxml.jackson,tools.jackson").CombinedOutput()
 	require.NoError(t, err, "%s", resolved)
 	jars, err := os.ReadFile(file)
 	require.NoError(t, err)
 	java := exec.CommandContext(t.Context(), "java", "-cp", string(jars), "Migrate.java")
-	java.Stderr = io.Discard
+	var log bytes.Buffer
+	java.Stderr = &log
 	in, err := java.StdinPipe()
 	require.NoError(t, err)
 	out, err := java.StdoutPipe()
@@ -37,7 +38,10 @@ func startFlyway(t *testing.T) func(folder, url, schema string) string {
 		}
 		_, err := fmt.Fprintln(in, folder, url, schema)
 		require.NoError(t, err)
-		require.True(t, lines.Scan(), "Flyway ended")
+		if !lines.Scan() {
+			ended := java.Wait()
+			t.Fatalf("Flyway has ended: %v\n%s", ended, &log)
+		}
 		return lines.Text()
 	}
 }
