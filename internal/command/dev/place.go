@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/command/dev/names"
 	"github.com/paws360/pawskind/internal/command/dev/tunnel"
 	"github.com/paws360/pawskind/internal/sleep"
@@ -183,7 +184,7 @@ func Serve(ctx context.Context, hosts []names.Host, dial func(string) (net.Conn,
 
 func forward(listener net.Listener, target string, dial func(address string) (net.Conn, error)) {
 	for {
-		conn, err := listener.Accept()
+		conn, err := accept.Next(listener)
 		if err != nil {
 			return
 		}

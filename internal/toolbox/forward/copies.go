@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/stack/forwardapi"
 )
 
@@ -38,7 +39,7 @@ type connection struct {
 // Serve accepts readers until the listener is closed. A reader sends its ports, and then gets chunks.
 func (c *Copies) Serve(listener net.Listener) {
 	for {
-		reader, err := listener.Accept()
+		reader, err := accept.Next(listener)
 		if err != nil {
 			return
 		}

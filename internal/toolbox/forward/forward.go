@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/stack/forwardapi"
 )
 
@@ -67,7 +68,7 @@ func dial(ctx context.Context, network, target string) (net.Conn, error) {
 
 func (c *Copies) forward(ctx context.Context, listener net.Listener, target string, otherNetworks bool) error {
 	for {
-		client, err := listener.Accept()
+		client, err := accept.Next(listener)
 		if err != nil {
 			return err
 		}

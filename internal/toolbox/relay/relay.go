@@ -15,6 +15,7 @@ import (
 
 	"github.com/hashicorp/yamux"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/stack/relayapi"
 )
 
@@ -97,7 +98,7 @@ func (p *Pod) serveReady() error {
 // accept passes the app's connections to the machine.
 func (p *Pod) accept(listener net.Listener) error {
 	for {
-		conn, err := listener.Accept()
+		conn, err := accept.Next(listener)
 		if err != nil {
 			return err
 		}
@@ -120,7 +121,7 @@ func (p *Pod) accept(listener net.Listener) error {
 // acceptTunnels accepts machines. A new one replaces the one before.
 func (p *Pod) acceptTunnels(listener net.Listener) error {
 	for {
-		conn, err := listener.Accept()
+		conn, err := accept.Next(listener)
 		if err != nil {
 			return err
 		}

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/stack/fault/agentapi"
 )
 
@@ -27,7 +28,7 @@ func (n *Node) ServeOrders(ctx context.Context, listener net.Listener) error {
 	context.AfterFunc(ctx, func() { _ = listener.Close() })
 	server := &orderServer{node: n, internet: newInternet(n.nodeNet())}
 	for {
-		c, err := listener.Accept()
+		c, err := accept.Next(listener)
 		if err != nil {
 			if ctx.Err() != nil {
 				return nil

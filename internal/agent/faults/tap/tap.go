@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/stack/fault/agentapi"
 )
 
@@ -44,7 +45,7 @@ const maxSteps = 20_000
 // Serve accepts connections until the listener is closed.
 func (t *Tap) Serve(listener net.Listener) {
 	for {
-		client, err := listener.Accept()
+		client, err := accept.Next(listener)
 		if err != nil {
 			return
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/google/nftables/expr"
 	"golang.org/x/sys/unix"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/agent/network/podnet"
 )
 
@@ -136,7 +137,7 @@ func (r *relay) ask(query []byte) ([]byte, error) {
 
 func (r *relay) serveTCP() {
 	for {
-		client, err := r.tcp.Accept()
+		client, err := accept.Next(r.tcp)
 		if err != nil {
 			return
 		}

@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/paws360/pawskind/internal/accept"
 	"github.com/paws360/pawskind/internal/command/ci"
 	"github.com/paws360/pawskind/internal/host/consent"
 )
@@ -49,7 +50,7 @@ func forward(host string, port int, serve handler, undo *undoStack) (int, error)
 	})
 	wg.Go(func() {
 		for {
-			client, err := listener.Accept()
+			client, err := accept.Next(listener)
 			if err != nil {
 				return // closed
 			}
