@@ -46,6 +46,8 @@ type Progress struct {
 	tasks     []*Task
 	rest      float64
 	workBegan time.Time
+	// anchor has two percentages from when the expected work last changed: that of the bar, and that of the new plan.
+	anchor struct{ shown, finished float64 }
 	// promised is the shortest remaining time that was shown.
 	promised time.Duration
 	// shown is when the tasks were last shown. Closing stopRedraw ends the periodic redraw.
@@ -72,7 +74,7 @@ func (p *Progress) Show(percent int, format string, args ...any) {
 }
 
 func (p *Progress) draw(message string) {
-	percent := p.position()
+	percent := int(p.position())
 	line := fmt.Sprintf("%s %d%% - %s", bar(percent, p.style.Symbols), percent, message)
 	if p.style.Quiet || line == p.last {
 		return

@@ -39,7 +39,8 @@ func (p *Progress) Expect(d time.Duration) *Task {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	t := &Task{p: p, size: d.Seconds()}
-	p.tasks, p.promised = append(p.tasks, t), 0
+	p.replan(func() { p.tasks = append(p.tasks, t) })
+	p.promised = 0
 	if p.stopRedraw == nil && !p.style.Quiet {
 		p.stopRedraw = make(chan struct{})
 		go p.keepShowing(p.stopRedraw)
@@ -80,17 +81,37 @@ func (p *Progress) work() (size, done float64) {
 func (p *Progress) Then(rest time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.rest = rest.Seconds()
+	p.replan(func() { p.rest = rest.Seconds() })
 }
 
-// position returns the percentage for the bar. What follows the tasks gets the end of the bar.
-func (p *Progress) position() int {
+// replan changes the expected work. The bar stays where it is, and its rest stands for the work that is left.
+func (p *Progress) replan(change func()) {
+	shown := p.position()
+	change()
+	p.anchor.shown = shown
+	p.anchor.finished = p.finished()
+}
+
+// position returns the percentage for the bar.
+func (p *Progress) position() float64 {
+	from := p.anchor
+	switch finished := p.finished(); {
+	case finished >= 100:
+		return 100
+	case len(p.tasks) == 0:
+		return finished
+	default:
+		return from.shown + (finished-from.finished)*(100-from.shown)/(100-from.finished)
+	}
+}
+
+// finished returns the percentage of the expected work that is done. What follows the tasks is its last part.
+func (p *Progress) finished() float64 {
 	size, done := p.work()
 	if size == 0 {
-		return p.percent
+		return float64(p.percent)
 	}
-	whole := size + p.rest
-	return int(100*done/whole + float64(p.percent)*p.rest/whole)
+	return (100*done + float64(p.percent)*p.rest) / (size + p.rest)
 }
 
 // Left estimates the remaining time of the tasks and of what follows them.

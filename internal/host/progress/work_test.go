@@ -68,3 +68,28 @@ func TestEstimate_DoesNotRise(t *testing.T) {
 	pass(2 * time.Minute)
 	require.Equal(t, "slower than estimated", p.estimate())
 }
+
+func TestPosition_DoesNotGoBackWhenWorkIsAdded(t *testing.T) {
+	now, _ := at()
+	var out bytes.Buffer
+	p := newWith(&out, Style{}, now)
+	p.Show(20, "checking")
+	image := p.Expect(90 * time.Second)
+	p.Show(-1, "pulling")
+	image.End()
+	p.Show(-1, "pulled")
+	compile := p.Expect(10 * time.Minute)
+	p.Then(30 * time.Second)
+	p.Show(-1, "compiling")
+	compile.End()
+	p.Show(-1, "compiled")
+	p.Show(100, "started")
+	p.Finish()
+	require.Equal(t, `03:04:05  20% checking
+03:04:05  20% pulling
+03:04:05  64% pulled
+03:04:05  64% compiling
+03:04:05  98% compiled
+03:04:05 100% started
+`, out.String())
+}
