@@ -270,6 +270,12 @@ func TestDrill_CountsTheJobsOfAWorkerThatPauses(t *testing.T) {
 	options := rig.Options{Kinds: []string{"reset", "lost-reply"}, Libraries: withoutAdvice()}
 	require.Equal(t, []string{"doubled repeated-job"}, findingsOf(rig.Start(t, app).Drill(t, options).Apps...))
 
+	const uncounted = "lost and doubled writes of jobs without a {{$uuid}}"
+	slow, err := app.Patched("- time.sleep(1.5)\n+ time.sleep(14)\n")
+	require.NoError(t, err)
+	found := rig.Start(t, slow).Drill(t, rig.Options{Kinds: []string{"reset"}, Libraries: withoutAdvice()})
+	require.Contains(t, strings.Join(found.NotTested, "\n"), uncounted, "it repeats the job after the count has ended")
+
 	app, err = app.Patched(`- db.execute("DELETE FROM jobs WHERE id = %s", [job_id])
 ...
   db.execute("INSERT INTO parcels DEFAULT VALUES")
@@ -279,5 +285,7 @@ func TestDrill_CountsTheJobsOfAWorkerThatPauses(t *testing.T) {
 + time.sleep(0.02)
 `)
 	require.NoError(t, err)
-	require.Equal(t, result.Passed, rig.Start(t, app).Drill(t, options).Verdict)
+	found = rig.Start(t, app).Drill(t, options)
+	require.Equal(t, result.Passed, found.Verdict)
+	require.NotContains(t, strings.Join(found.NotTested, "\n"), uncounted)
 }

@@ -25,6 +25,10 @@ func (r *Run) collect(trials []*trial) {
 
 func (r *Run) addTrials(to *result.Result, trials []*trial) {
 	for _, t := range trials {
+		if t.jobsLeft && t.Single != nil && len(t.findings()) == 0 {
+			to.Skip("%s: lost and doubled writes of jobs without a {{$uuid}} under %s; it did not poll an empty queue for %s",
+				t.Apps[0], t.Case.Kind, idlePollTimeout)
+		}
 		for _, name := range t.Group.Apps {
 			if trial := t.outcome.Trials[name]; trial != nil && !slices.Contains(t.retried, name) {
 				to.App(name).Trials = append(to.App(name).Trials, *trial)

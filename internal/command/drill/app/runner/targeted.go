@@ -12,8 +12,12 @@ import (
 	"github.com/paws360/pawskind/internal/stack/fault/agentapi"
 )
 
-// triggerTimeout is how long a trigger waits for its write.
-const triggerTimeout = 10 * time.Second
+const (
+	// triggerTimeout is how long a trigger waits for its write.
+	triggerTimeout = 10 * time.Second
+	// idlePollTimeout is how long a count of commits waits for a worker's poll that finds no job.
+	idlePollTimeout = 10 * time.Second
+)
 
 // tryTwiceIfMiscounted tries a targeted fault, and repeats it if a commit count was wrong. A wrong count is a finding
 // only if both runs have it.
@@ -77,9 +81,12 @@ func (r *Run) tryTargeted(ctx context.Context, task task, group judge.Group) (*t
 // awaitEarlierJobs waits until the jobs of earlier rounds are done, if a trial counts the commits of such jobs.
 func (r *Run) awaitEarlierJobs(ctx context.Context, t *trial) (err error) {
 	from := t.before - 1
-	end := time.Now().Add(triggerTimeout)
-	for err == nil && time.Now().Before(end) &&
-		r.baseline.MayHaveJobs(t.Group, t.Apps[0], r.observer.between(from, t.before)) {
+	end := time.Now().Add(idlePollTimeout)
+	for err == nil && r.baseline.MayHaveJobs(t.Group, t.Apps[0], r.observer.between(from, t.before)) {
+		if time.Now().After(end) {
+			t.jobsLeft = true
+			break
+		}
 		t.before, err = r.observer.awaitQuiet(ctx, t.Group.Apps)
 	}
 	return err
@@ -158,8 +165,12 @@ func (r *Run) sendUntilCut(ctx context.Context, t *trial) (err error) {
 		time.Now().Before(deadline); {
 		settle()
 	}
-	for deadline := time.Now().Add(triggerTimeout); err == nil && t.Single != nil && time.Now().Before(deadline) &&
+	for deadline := time.Now().Add(idlePollTimeout); err == nil && t.Single != nil &&
 		r.baseline.MayHaveJobs(t.Group, t.Apps[0], t.During); { // a job can be repeated after a pause
+		if time.Now().After(deadline) {
+			t.jobsLeft = true
+			break
+		}
 		settle()
 	}
 	for write, count := range r.countRows(ctx, t.Single) {

@@ -29,6 +29,8 @@ type trial struct {
 	before, back int
 	// retried are the apps whose outcome a later trial replaces.
 	retried []string
+	// jobsLeft is set if commits were counted although jobs could still be waiting.
+	jobsLeft bool
 }
 
 func (t *trial) findings() []result.Finding {
