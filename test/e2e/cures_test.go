@@ -38,22 +38,29 @@ require("node:http").createServer(async (request, response) => {
 	"db/seed.sql":     "INSERT INTO products VALUES ('leash');\n",
 }
 
-// A user who does only what pawskind prints has a working app after at most three starts.
-func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
-	in(t, apart, "cures")
-	folder := filepath.Join(home, "outdated")
+// changedShop copies the shop into a folder, and replaces some of its files. try runs pawskind there, and run also
+// requires success.
+func changedShop(t *testing.T, name string, files map[string]string) (folder string, try, run func(...string) result) {
+	folder = filepath.Join(home, name)
 	require.NoError(t, os.CopyFS(folder, os.DirFS(filepath.Join(checkout, "test/projects/shop"))))
-	for name, text := range outdatedShop {
-		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644))
+	for file, text := range files {
+		require.NoError(t, os.WriteFile(filepath.Join(folder, file), []byte(text), 0o644))
 	}
-	try := func(args ...string) result {
+	try = func(args ...string) result {
 		return command(t, folder, nil, filepath.Join(checkout, "bin/pawskind"), append([]string{"--yes"}, args...)...)
 	}
-	run := func(args ...string) result {
+	run = func(args ...string) result {
 		r := try(args...)
 		require.Zero(t, r.code, r.all())
 		return r
 	}
+	return folder, try, run
+}
+
+// A user who does only what pawskind prints has a working app after at most three starts.
+func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
+	in(t, apart, "cures")
+	folder, try, run := changedShop(t, "outdated", outdatedShop)
 	run("init", "--name", "pawskind-e2e-outdated")
 	defer run("reset", "--confirm", "yes-delete-all-data")
 
@@ -93,4 +100,27 @@ func TestDoctorFix_StartsAnOutdatedProject(t *testing.T) {
 	require.Contains(t, run("up").all(), "initScripts have not finished")
 	run("db", "reset")
 	require.Equal(t, "leash", strings.TrimSpace(run("psql", "--", "-Atc", "SELECT name FROM products").stdout))
+}
+
+// This worker has no health check, and runs most of the time.
+func TestUp_FailsForAWorkerInACrashLoop(t *testing.T) {
+	in(t, apart, "cures")
+	folder, try, run := changedShop(t, "crashing", map[string]string{
+		"docker-compose.yml": "services:\n  worker: {build: api, restart: always}\n",
+		"api/server.js":      `setTimeout(() => { throw new Error("no such queue") }, 6000);`,
+	})
+	run("init", "--name", "pawskind-e2e-crashing")
+	defer run("reset", "--confirm", "yes-delete-all-data")
+	try("up") // it can end before the first crash
+	eventually(t, longTimeout, "health finds the loop while the worker runs", func() bool {
+		r := try("health")
+		return r.code != 0 && strings.Contains(r.all(), "keeps restarting; its last run ended with status 1")
+	})
+	failed := try("up")
+	require.NotZero(t, failed.code, failed.all())
+	require.Contains(t, failed.all(), "no such queue")
+
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "api/server.js"), []byte("setInterval(() => {}, 1000);"), 0o644))
+	run("up")
+	run("health")
 }

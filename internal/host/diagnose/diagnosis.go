@@ -59,7 +59,7 @@ func (d *Diagnosis) add(spec v1alpha1.AppSpec, pod *corev1.Pod, s app.Symptoms, 
 			d.LogError = logError.Error()
 		}
 	case !d.Ready:
-		waiting := app.TargetOf(spec, pod).Waiting // or how it ended
+		waiting := app.TargetOf(spec, pod, s.Now).Waiting // or how it ended
 		if waiting == "" && mayFailAgain(pod, s.Now) {
 			waiting = restarting
 		}
@@ -91,16 +91,9 @@ func lastError(component string, log []logs.Record) string {
 	return kube.RelevantLine(component, text.String())
 }
 
-// mayFailAgain reports whether a container has failed within its first minute, and has not yet run clearly longer
-// since. A worker has no port, so it is ready for a moment in each round of a crash loop.
 func mayFailAgain(pod *corev1.Pod, now time.Time) bool {
 	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
-		last := c.LastTerminationState.Terminated
-		if last == nil || last.ExitCode == 0 || c.State.Running == nil {
-			return false
-		}
-		lasted := last.FinishedAt.Sub(last.StartedAt.Time)
-		return lasted < time.Minute && now.Sub(c.State.Running.StartedAt.Time) < lasted+5*time.Second
+		return app.MayFailAgain(c, now)
 	})
 }
 

@@ -40,7 +40,7 @@ func targets(spec v1alpha1.AppSpec, list []corev1.Pod) []app.Target {
 		if !pod.DeletionTimestamp.IsZero() || pod.Labels[naming.LabelRelay] != "" {
 			continue
 		}
-		out = append(out, app.TargetOf(spec, pod))
+		out = append(out, app.TargetOf(spec, pod, time.Now()))
 	}
 	return out
 }

@@ -34,6 +34,6 @@ func TestInterrupted_TellsAShutdownFromFinishedWork(t *testing.T) {
 			{Name: containerName, State: c.app}, {Name: pauseName, LastTerminationState: ran(1, shutdown, 0)},
 		}}}
 		require.Equal(t, c.interrupted, Interrupted(app, pod), name)
-		require.Equal(t, c.finished, TargetOf(app, pod).Finished, name)
+		require.Equal(t, c.finished, TargetOf(app, pod, time.Time{}).Finished, name)
 	}
 }

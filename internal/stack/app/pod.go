@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -218,10 +219,10 @@ func OnlyStarted(app v1alpha1.AppSpec, dependency string) bool {
 }
 
 // TargetOf returns what a probe has to know of an app's pod.
-func TargetOf(app v1alpha1.AppSpec, pod *corev1.Pod) Target {
+func TargetOf(app v1alpha1.AppSpec, pod *corev1.Pod, now time.Time) Target {
 	return Target{
 		Pod: pod.Name, IP: pod.Status.PodIP, Ready: pods.IsReady(pod),
-		Waiting:  cmp.Or(pods.Waiting(pod), failure(app, pod)),
+		Waiting:  cmp.Or(pods.Waiting(pod), failure(app, pod), crashLoop(app, pod, now)),
 		Finished: Finished(app, pod) || Ended(app, pod),
 	}
 }

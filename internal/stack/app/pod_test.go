@@ -3,6 +3,7 @@ package app
 import (
 	"encoding/json"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -53,8 +54,8 @@ func TestContainer_KeepsThePodOfAnAppThatHasEnded(t *testing.T) {
 			Name: containerName, State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: status}},
 		}}}}
 	}
-	require.True(t, TargetOf(app, ended(0)).Finished)
-	require.Equal(t, "ended with status 3", TargetOf(app, ended(3)).Waiting)
+	require.True(t, TargetOf(app, ended(0), time.Time{}).Finished)
+	require.Equal(t, "ended with status 3", TargetOf(app, ended(3), time.Time{}).Waiting)
 }
 
 func TestContainer_ChecksHealthWithoutRestarts(t *testing.T) {

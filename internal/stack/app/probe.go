@@ -20,7 +20,7 @@ import (
 type Target struct {
 	Pod string
 	IP  string
-	// Waiting is why the container does not run, such as CrashLoopBackOff.
+	// Waiting is why the container does not run, such as CrashLoopBackOff, or will not run for long.
 	Waiting string
 	// Ready is the pod's own readiness.
 	Ready bool
