@@ -4,6 +4,7 @@ import asyncio
 import os
 import shutil
 import sys
+import traceback
 
 from rattler import VirtualPackage, install, solve
 
@@ -16,4 +17,11 @@ async def main(root: str, prefix: str, specs: list[str]) -> None:
     shutil.move(prefix, root + prefix)
 
 
-asyncio.run(main(sys.argv[1], sys.argv[2], sys.argv[3:]))
+# os._exit skips Python's shutdown, which aborts if a thread of rattler is still at work:
+# https://github.com/PyO3/pyo3-async-runtimes/issues/40
+try:
+    asyncio.run(main(sys.argv[1], sys.argv[2], sys.argv[3:]))
+except Exception:
+    traceback.print_exc()
+    os._exit(1)
+os._exit(0)
