@@ -2,7 +2,6 @@ package controllers
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -65,6 +64,11 @@ func (r *Reconciler) reconcileApps(ctx context.Context, s *scope) (result, error
 		if err := r.applyApp(ctx, s, spec, start, kind); err != nil {
 			return found, err
 		}
+		ended, err := r.handleEnded(ctx, s.env, spec)
+		found.add(ended)
+		if err != nil {
+			return found, err
+		}
 	}
 	removed, err := r.removeApps(ctx, s, running)
 	found.add(removed)
@@ -84,23 +88,7 @@ func (r *Reconciler) applyApp(
 	if spec.Once {
 		return r.runOnce(ctx, s, spec, start)
 	}
-	if err := r.applyAll(ctx, s, app.Objects(s.env, spec, start)); err != nil {
-		return err
-	}
-	return r.replaceInterrupted(ctx, s.env, spec)
-}
-
-// replaceInterrupted deletes the pods of an app that has ended with its node, so that its Deployment creates new ones.
-func (r *Reconciler) replaceInterrupted(
-	ctx context.Context, env *v1alpha1.PawsEnvironment, spec v1alpha1.AppSpec,
-) error {
-	list, err := r.members(ctx, env, spec.Name)
-	for i := range list {
-		if pod := &list[i]; pod.DeletionTimestamp.IsZero() && app.Interrupted(spec, pod) {
-			err = errors.Join(err, r.deletePod(ctx, pod.Namespace, pod.Name))
-		}
-	}
-	return err
+	return r.applyAll(ctx, s, app.Objects(s.env, spec, start))
 }
 
 var deploymentKind = appsv1.SchemeGroupVersion.WithKind("Deployment")

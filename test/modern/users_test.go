@@ -133,12 +133,20 @@ func testServers(t *testing.T, u user) {
 	p.remove(t)
 }
 
-// A running stack returns with the engine, also an app that exits with status 0 at a shutdown. A stopped one does not.
-// The node of a second worktree begins with the images of the first.
+// A running stack returns with the engine, also an app that exits with status 0 at a shutdown. A stopped one does not,
+// nor a script that had finished. The node of a second worktree begins with the images of the first.
 func testEngineRestart(t *testing.T, u user) {
 	slice.Of(t, "modern-5")
 	p := newProject(t, u, u.home+"/restarted")
+	script := "  seed: {image: " + pulledImage + ", command: [date]}\n"
+	write(t, p.folder+"/compose.yaml", strings.Replace(composeFile, "  db:\n", script+"  db:\n", 1))
 	require.Contains(t, p.up(t), "loading images")
+	scriptEnd := func() string {
+		return p.run(t, "docker", "exec", p.node, "kubectl", "get", "pods", "--all-namespaces",
+			"--selector=paws360.io/component=seed", `--output=jsonpath={.items[*].metadata.annotations.paws360\.io/ended}`)
+	}
+	require.Eventually(t, func() bool { return scriptEnd() != "" }, time.Minute, time.Second)
+	ended := scriptEnd()
 	p.sql(t, "CREATE TABLE orders AS SELECT 'saved' AS name")
 	for range 2 {
 		stopDaemon()
@@ -147,6 +155,7 @@ func testEngineRestart(t *testing.T, u user) {
 		serves(t, pulledPort, "pulled")
 		p.pawskind(t, "health", "--wait")
 		p.requireOrders(t, "saved")
+		require.Equal(t, ended, scriptEnd(), "the script has not run again")
 	}
 
 	p.pawskind(t, "stop")

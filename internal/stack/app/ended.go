@@ -25,32 +25,58 @@ func failure(app v1alpha1.AppSpec, pod *corev1.Pod) string {
 }
 
 func end(app v1alpha1.AppSpec, pod *corev1.Pod) *corev1.ContainerStateTerminated {
-	for _, c := range pod.Status.ContainerStatuses {
-		if app.Container != nil && c.Name == containerName {
-			return c.State.Terminated
-		}
+	if app.Container == nil {
+		return nil
 	}
-	return nil
+	own, _ := statuses(pod)
+	return own.State.Terminated
 }
+
+// AnnotationEnded has the time at which the app in a pod ended while its node ran on. The status of the pod cannot show
+// that for long: it keeps only the last end of the pause container, and dates an end that was missed at the node's
+// return.
+const AnnotationEnded = "paws360.io/ended"
 
 // shutdownSpread is how much earlier than the pause container an app can end when their node shuts down.
 const shutdownSpread = 15 * time.Second
 
-// EndedWithNode reports whether the app in a pod has ended because its node shut down, and has not started since.
+// EndToNote returns the value that a pod's AnnotationEnded lacks, and from when it is certain. The value is "" if there
+// is nothing to note.
+func EndToNote(pod *corev1.Pod) (value string, certain time.Time) {
+	own, pause := statuses(pod)
+	end := own.State.Terminated
+	if end == nil || pause.State.Running == nil || isNoted(pod, end) || EndedWithNode(pod) {
+		return "", time.Time{}
+	}
+	return noteOf(end), end.FinishedAt.Add(shutdownSpread)
+}
+
+// EndedWithNode reports whether the app in a pod has ended because its node shut down, and has not started since. That
+// is assumed if the pause container has ended, too, unless the app is known to have ended by itself.
 func EndedWithNode(pod *corev1.Pod) bool {
-	var own, pause *corev1.ContainerStateTerminated
+	own, pause := statuses(pod)
+	end, shutdown := own.State.Terminated, cmp.Or(pause.State.Terminated, pause.LastTerminationState.Terminated)
+	return end != nil && shutdown != nil && !end.StartedAt.After(shutdown.FinishedAt.Time) && !isNoted(pod, end)
+}
+
+func isNoted(pod *corev1.Pod, end *corev1.ContainerStateTerminated) bool {
+	return pod.Annotations[AnnotationEnded] == noteOf(end)
+}
+
+func noteOf(end *corev1.ContainerStateTerminated) string {
+	return end.FinishedAt.UTC().Format(time.RFC3339)
+}
+
+// statuses returns those of the app's container and of the pause container. They are empty if the pod has none.
+func statuses(pod *corev1.Pod) (own, pause corev1.ContainerStatus) {
 	for _, c := range pod.Status.ContainerStatuses {
 		if c.Name == containerName {
-			own = c.State.Terminated
-		} else { // the pause container, which earlier releases have named differently
-			pause = cmp.Or(c.State.Terminated, c.LastTerminationState.Terminated)
+			own = c
+		} else { // earlier releases have named the pause container differently
+			pause = c
 		}
 	}
-	if own == nil || pause == nil {
-		return false
-	}
-	shutdown := pause.FinishedAt.Time // nothing else ends that container
-	return !own.StartedAt.After(shutdown) && own.FinishedAt.After(shutdown.Add(-shutdownSpread))
+	return own, pause
 }
 
 // Interrupted reports whether an app has ended with its node, and kubelet will not start it again. When a node returns,

@@ -18,21 +18,28 @@ func TestInterrupted_TellsAShutdownFromFinishedWork(t *testing.T) {
 			StartedAt: metav1.NewTime(time.Unix(from, 0)), FinishedAt: metav1.NewTime(time.Unix(to, 0)), ExitCode: status,
 		}}
 	}
+	const onFailure, never, unnoted = v1alpha1.RestartOnFailure, v1alpha1.RestartNever, 0
 	for name, c := range map[string]struct {
 		restart               v1alpha1.RestartPolicy
 		app                   corev1.ContainerState
+		noted                 int64
 		interrupted, finished bool
 	}{
-		"a server that exits cleanly":     {v1alpha1.RestartOnFailure, ran(1, shutdown-2, 0), true, false},
-		"kubelet restarts after an error": {v1alpha1.RestartOnFailure, ran(1, shutdown, 143), false, false},
-		"and also with the policy no":     {v1alpha1.RestartNever, ran(1, shutdown, 0), false, false},
-		"a script that ended long before": {v1alpha1.RestartOnFailure, ran(1, 10, 0), false, true},
-		"a script that ran afterwards":    {v1alpha1.RestartOnFailure, ran(shutdown+20, shutdown+30, 0), false, true},
+		"a server that exits cleanly":        {onFailure, ran(1, shutdown-2, 0), unnoted, true, false},
+		"its pause container has ended late": {onFailure, ran(1, shutdown-30, 0), unnoted, true, false},
+		"the note is of an earlier run":      {onFailure, ran(20, shutdown-30, 0), 10, true, false},
+		"kubelet restarts after an error":    {onFailure, ran(1, shutdown, 143), unnoted, false, false},
+		"and also with the policy no":        {never, ran(1, shutdown, 0), unnoted, false, false},
+		"a script that ended long before":    {onFailure, ran(1, 10, 0), 10, false, true},
+		"a script that ran afterwards":       {onFailure, ran(shutdown+20, shutdown+30, 0), unnoted, false, true},
 	} {
 		app := v1alpha1.AppSpec{Container: &v1alpha1.AppContainerSpec{Restart: c.restart}}
 		pod := &corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
 			{Name: containerName, State: c.app}, {Name: pauseName, LastTerminationState: ran(1, shutdown, 0)},
 		}}}
+		if c.noted != unnoted {
+			pod.Annotations = map[string]string{AnnotationEnded: time.Unix(c.noted, 0).UTC().Format(time.RFC3339)}
+		}
 		require.Equal(t, c.interrupted, Interrupted(app, pod), name)
 		require.Equal(t, c.finished, TargetOf(app, pod, time.Time{}).Finished, name)
 	}
