@@ -115,7 +115,7 @@ func (x Examiner) examine(ctx context.Context, spec v1alpha1.AppSpec) Diagnosis 
 	}
 	for i := range list {
 		pod := &list[i]
-		if app.Finished(spec, pod) || app.Ended(spec, pod) {
+		if app.Done(spec, pod) {
 			return Diagnosis{Name: spec.Name, Ready: true, State: "has finished"}
 		}
 		if !pod.DeletionTimestamp.IsZero() && len(list) > 1 { // another pod replaces it

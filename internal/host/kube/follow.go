@@ -101,7 +101,7 @@ type follower struct {
 	env             *v1alpha1.PawsEnvironment
 	last            *health.Report
 	readySince      time.Time
-	// silent is when an app was first seen that runs but does not accept connections at its published port.
+	// silent is when an app was first seen that does not accept connections at its published port.
 	silent map[string]time.Time
 	// round counts the polls.
 	round int
@@ -135,27 +135,41 @@ func (f *follower) judgeBroken(broken map[string]*problem.Problem) error {
 	return problems
 }
 
-// addSilent adds the apps that have run for long without accepting connections at the port that the developer opens.
+// addSilent adds the apps that have not accepted connections for long at the port that the developer opens.
 func (f *follower) addSilent(broken map[string]*problem.Problem) {
 	if f.last == nil {
 		return
 	}
 	for _, c := range f.last.Components {
 		for _, m := range c.Members {
-			quiet := order(c.Name) == order("") && strings.HasPrefix(m.Message, app.NoConnections)
-			if !quiet {
+			found, grace := silence(c.Name, m.Message)
+			if found == nil {
 				delete(f.silent, m.Name)
 				continue
 			}
 			if f.silent[m.Name].IsZero() {
 				f.silent[m.Name] = time.Now()
 			}
-			if time.Since(f.silent[m.Name]) > silentGrace && broken[c.Name] == nil {
-				broken[c.Name] = problem.New(problem.AppNotStarted, "%s runs, but %s", c.Name, m.Message).
-					Do("Find out more: pawskind doctor %s", c.Name)
+			if time.Since(f.silent[m.Name]) > grace && broken[c.Name] == nil {
+				broken[c.Name] = found
 			}
 		}
 	}
+}
+
+// silence returns the problem of an app whose message says that it does not accept connections, and how long that may
+// last. The operator can be about to replace a pod that has ended.
+func silence(name, message string) (*problem.Problem, time.Duration) {
+	switch {
+	case order(name) != order(""):
+	case strings.HasPrefix(message, app.NoConnections):
+		return problem.New(problem.AppNotStarted, "%s runs, but %s", name, message).
+			Do("Find out more: pawskind doctor %s", name), silentGrace
+	case message == app.ServerEnded:
+		return problem.New(problem.AppNotStarted, "%s %s", name, message).
+			Do("Check its command and its log: pawskind logs %s", name), appGrace
+	}
+	return nil, 0
 }
 
 // dependsOnAny reports whether an app waits, directly or not, for one of those that cannot start.

@@ -10,18 +10,30 @@ import (
 	"github.com/paws360/pawskind/api/v1alpha1"
 )
 
-// Ended reports whether an app has done its work and will not start again.
-func Ended(app v1alpha1.AppSpec, pod *corev1.Pod) bool {
+// Done reports whether an app has done its work and will not start again. A server with a published port never has.
+func Done(app v1alpha1.AppSpec, pod *corev1.Pod) bool {
+	return Finished(app, pod) || exitedCleanly(app, pod) && (app.Once || app.Expose == nil)
+}
+
+// exitedCleanly reports whether an app has ended by itself with status 0, and will not start again.
+func exitedCleanly(app v1alpha1.AppSpec, pod *corev1.Pod) bool {
 	end := end(app, pod)
 	return end != nil && end.ExitCode == 0 && app.Container.Restart != v1alpha1.RestartAlways && !EndedWithNode(pod)
 }
 
+// ServerEnded is the message about an app with a published port that has ended without an error.
+const ServerEnded = "ended with status 0, so nothing answers at its port"
+
 // failure returns how an app ended, or "" if it runs or has done its work.
 func failure(app v1alpha1.AppSpec, pod *corev1.Pod) string {
-	if end := end(app, pod); end != nil && !Ended(app, pod) {
+	switch end := end(app, pod); {
+	case end == nil || Done(app, pod):
+		return ""
+	case exitedCleanly(app, pod):
+		return ServerEnded
+	default:
 		return fmt.Sprintf("ended with status %d", end.ExitCode)
 	}
-	return ""
 }
 
 func end(app v1alpha1.AppSpec, pod *corev1.Pod) *corev1.ContainerStateTerminated {
@@ -92,5 +104,5 @@ func NeedsNewPod(app v1alpha1.AppSpec, pod *corev1.Pod) bool {
 	if Container(app).Restart == v1alpha1.RestartNever {
 		return failure(app, pod) != "" && !EndedWithNode(pod)
 	}
-	return Ended(app, pod)
+	return exitedCleanly(app, pod)
 }

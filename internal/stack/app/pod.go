@@ -223,6 +223,6 @@ func TargetOf(app v1alpha1.AppSpec, pod *corev1.Pod, now time.Time) Target {
 	return Target{
 		Pod: pod.Name, IP: pod.Status.PodIP, Ready: pods.IsReady(pod),
 		Waiting:  cmp.Or(pods.Waiting(pod), failure(app, pod), crashLoop(app, pod, now)),
-		Finished: Finished(app, pod) || Ended(app, pod),
+		Finished: Done(app, pod),
 	}
 }

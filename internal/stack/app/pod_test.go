@@ -56,6 +56,9 @@ func TestContainer_KeepsThePodOfAnAppThatHasEnded(t *testing.T) {
 	}
 	require.True(t, TargetOf(app, ended(0), time.Time{}).Finished)
 	require.Equal(t, "ended with status 3", TargetOf(app, ended(3), time.Time{}).Waiting)
+
+	app.Expose = &v1alpha1.ExposeSpec{NodePort: 30080}
+	require.Equal(t, Target{Waiting: ServerEnded}, TargetOf(app, ended(0), time.Time{}), "a server never finishes")
 }
 
 func TestContainer_ChecksHealthWithoutRestarts(t *testing.T) {
