@@ -52,3 +52,17 @@ func TestHandleEnded_ReplacesOnlyWhatWasNotSeenToEndByItself(t *testing.T) {
 		})
 	}
 }
+
+// Without its pod, a job would run again.
+func TestHandleEnded_KeepsAFinishedJobWithAnInjectedSidecar(t *testing.T) {
+	env := &v1alpha1.PawsEnvironment{Namespace: "paws", Name: "paws360"}
+	spec := v1alpha1.AppSpec{Name: "migrate", Once: true, Container: &v1alpha1.AppContainerSpec{}}
+	pod := &corev1.Pod{Namespace: "paws", Name: "migrate-x", Labels: naming.Selector(env, "migrate")}
+	ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}
+	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "app", State: ended}, {Name: "proxy", State: ended}}
+	api := fake.NewClientBuilder().WithObjects(pod).Build()
+
+	_, err := (&Reconciler{Client: api, now: time.Now}).handleEnded(t.Context(), env, spec)
+	require.NoError(t, err)
+	require.NoError(t, api.Get(t.Context(), client.ObjectKeyFromObject(pod), pod))
+}
