@@ -19,9 +19,6 @@ func (r *Reconciler) handleEnded(
 	ctx context.Context, env *v1alpha1.PawsEnvironment, spec v1alpha1.AppSpec,
 ) (result, error) {
 	var found result
-	if spec.Once { // a job has no pause container
-		return found, nil
-	}
 	list, err := r.members(ctx, env, spec.Name)
 	for i := range list {
 		pod := &list[i]

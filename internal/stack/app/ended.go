@@ -82,9 +82,10 @@ func noteOf(end *corev1.ContainerStateTerminated) string {
 // statuses returns those of the app's container and of the pause container. They are empty if the pod has none.
 func statuses(pod *corev1.Pod) (own, pause corev1.ContainerStatus) {
 	for _, c := range pod.Status.ContainerStatuses {
-		if c.Name == containerName {
+		switch c.Name {
+		case containerName:
 			own = c
-		} else { // earlier releases have named the pause container differently
+		case pauseName, formerPauseName:
 			pause = c
 		}
 	}

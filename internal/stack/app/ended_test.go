@@ -44,3 +44,14 @@ func TestInterrupted_TellsAShutdownFromFinishedWork(t *testing.T) {
 		require.Equal(t, c.finished, TargetOf(app, pod, time.Time{}).Finished, name)
 	}
 }
+
+// A sidecar that has restarted says nothing about the node. If it did, a finished script would run again.
+func TestEndedWithNode_ReadsOnlyThePauseContainer(t *testing.T) {
+	ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{}}
+	for restarted, want := range map[string]bool{"pause": true, "keeper": true, "proxy": false} {
+		pod := &corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
+			{Name: containerName, State: ended}, {Name: restarted, LastTerminationState: ended},
+		}}}
+		require.Equal(t, want, EndedWithNode(pod), restarted)
+	}
+}

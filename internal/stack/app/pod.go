@@ -21,6 +21,8 @@ const (
 	containerName = "app"
 	// pauseName is the container that keeps the pod of an app that has ended.
 	pauseName = "pause"
+	// formerPauseName is its name in pods that earlier releases have created.
+	formerPauseName = "keeper"
 )
 
 // usualStop is how long Docker Compose waits for the end of a container.
