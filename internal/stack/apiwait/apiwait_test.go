@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
@@ -19,8 +20,10 @@ func TestWhileRefused_WaitsOnlyForAClosedPort(t *testing.T) {
 	require.NoError(t, long.Err())
 
 	require.NoError(t, listener.Close())
-	short, cancel := context.WithTimeout(t.Context(), 2*interval)
+	deadline := time.Now().Add(2 * interval)
+	short, cancel := context.WithDeadline(t.Context(), deadline)
 	defer cancel()
 	WhileRefused(short, config)
-	require.Error(t, short.Err())
+	// A dial reads the clock, so it can time out before the context has an error.
+	require.False(t, time.Now().Before(deadline), "it returned while the port was closed")
 }
